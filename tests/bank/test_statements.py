@@ -336,7 +336,8 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_
 
     assert raised(OnlyAtBank(), village.books(date(2026, 2, 20))) == []
     for rule, amount in ((OnlyAtBank(), Decimal("4321.09")), (OnlyInLedger(), 800)):
-        assert [note.amount for note in rule.find(village.books(date(2026, 2, 20)))] == [amount]
+        notes = rule.find(village.books(date(2026, 2, 20)))
+        assert [note.amount for note in notes if note.amount] == [amount]
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
     assert raised(OnlyInLedger(), village.books()) == ["finance/2026-01:5 800.00"]
     assert PERSON not in repr(list(OnlyAtBank().find(village.books())))
@@ -354,7 +355,7 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_
 
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
     assert (raised(OnlyInLedger(), village.books()), village.marked()) == ([], ["2026-01"])
-    [note] = OnlyInLedger().find(village.books())
+    [note] = (one for one in OnlyInLedger().find(village.books()) if one.amount)
     assert note.amount == 800 and "第 5 行" in note.reason
 
 
@@ -787,3 +788,38 @@ def test_a_payment_that_the_bank_reversed_is_listed(village):
     (sheet,) = sheets_of(village.bring(export(export_rows(OPENING, moves))), ())
 
     assert "5 处，共 11,462.40 元" in sheet.unproved_text
+
+
+def test_flags_on_an_equal_amount_in_the_next_month_name_each_other(tmp_path):
+    village = Village(tmp_path, f"2026-01-28,{WORKS}")
+    moves = [("2026-02-02", -48650, "转账")]
+    village.bring(export(export_rows(OPENING, moves), "查询日期：2026-01-01 至 2026-02-28"), Override.WHOLE)
+
+    found = (one for rule in (OnlyAtBank(), OnlyInLedger()) for one in rule.find(village.books()))
+    at_bank, in_ledger = (one for one in found if isinstance(one, Flag))
+
+    assert "2026-01-28 有金额相同的一笔，但银行的对方不是" in at_bank.message
+    assert "2026-02-02 有金额相同的一笔，但银行的对方不是" in in_ledger.message
+    assert "也没有" not in in_ledger.message
+    assert len(at_bank.rows) == 2 and at_bank.rows == in_ledger.rows[::-1]
+
+
+@pytest.mark.parametrize(
+    ("rule", "payee", "party", "amount"),
+    [(OnlyAtBank, FIRM, "东山镇财政所", 9000), (OnlyInLedger, "", "赵某", None)],
+)
+def test_a_match_on_the_amount_alone_is_named_with_row_and_money(tmp_path, rule, payee, party, amount):
+    village, _sheet = paid(tmp_path, "付水泥款", payee, [party])
+
+    [note] = rule().find(village.books())
+
+    assert note.amount == amount and "第 3 行" in note.reason
+    assert note.amount or "9,000.00 元" in note.reason
+
+
+def test_money_that_went_out_and_came_back_is_named_though_it_is_called_a_reversal(village):
+    village.left([*MOVES, ("2026-01-12", -800, "转账"), ("2026-01-13", 800, "冲正")])
+
+    [note] = (one for one in OnlyAtBank().find(village.books()) if one.amount)
+
+    assert note.amount == 800 and "2026-01-12" in note.reason

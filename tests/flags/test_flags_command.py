@@ -259,6 +259,14 @@ def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     assert done.stdout == "[]\n" and "abcdefghjk 现在不再出现" in done.stderr and "已经改正" in done.stderr
 
 
+def test_notes_on_particular_money_stand_first_with_their_amounts(root: Path):
+    put(root, PAPER, PIPES, "2026-09-21,抢险人员餐费,其他支出,,860.00")
+
+    first = said(root, "qingshi").partition("没有比对的：\n")[2].splitlines()[0]
+
+    assert first.startswith("  涉及 860.00 元：") and "第 5 行" in first
+
+
 def test_what_is_held_back_or_missing_is_said(root: Path):
     changed(root, FILE, ("310.00", "三百"))
     shutil.rmtree(root / ".git")

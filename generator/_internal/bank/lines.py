@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -138,6 +139,12 @@ class Statement(NamedTuple):
     def closing(self) -> Decimal:
         """Return the balance at the month's end."""
         return self.opening + total(self.lines)
+
+
+def size_of(match: Sequence[Line]) -> Decimal:
+    """Return the money that a match moved at the bank; what went out and came back counts once."""
+    bank = [x for x in match if not x.row] or list(match)
+    return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
 
 
 def total(lines: tuple[Line, ...] | list[Line]) -> Decimal:

@@ -11,11 +11,11 @@ from itertools import chain, combinations
 from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS
 from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
 from generator._internal.bank.lines import Line, LineKind, total
-from generator._internal.bank.pair_lines import Key, Pair, days_apart, grouped, look_alike, pairs_by
+from generator._internal.bank.pair_lines import FAR_DAYS, Key, Pair, days_apart, grouped, look_alike, pairs_by
 from generator._internal.checks.books.wording import are_alike, party_of, plain
 from generator._internal.model.table import ZERO
 
-_FAR_DAYS, _SURE_DAYS, _ROUND = 62, 3, 100
+_SURE_DAYS, _ROUND = 3, 100
 # Books that have this share of their lines on the bank's own day are taken to be kept to the day.
 _PUNCTUAL = 0.97
 _FEW, _STRONG_BONDS = 12, 3
@@ -50,7 +50,7 @@ class Matching:
             for wholes, sums in batches:
                 self._take_batches(wholes, sums)
             self._take(pairs_by(bank, book, _by_amount_and_cash, NEAR_DAYS, may_shift=may_shift))
-        self._take(_reversed(list(book), list(book), _FAR_DAYS))
+        self._take(_reversed(list(book), list(book), FAR_DAYS))
         self._take(_reversed(list(bank), list(bank), GROUP_DAYS))
         for account in sorted({line.account for line in bank}):
             inside = [line for line in bank if not line.outsider]
@@ -119,7 +119,7 @@ class Matching:
         """
         if not gap:
             return gap
-        cleared = [(-pair[0].amount, pair) for pair in pairs_by(self.bank, before, _by_amount, _FAR_DAYS)]
+        cleared = [(-pair[0].amount, pair) for pair in pairs_by(self.bank, before, _by_amount, FAR_DAYS)]
         late = [(x.amount, (x,)) for x in self.book if (x.day - first_day).days < NEAR_DAYS]
         for claims in (cleared, [*cleared, *late]):
             if (chosen := _making([amount for amount, _lines in claims], gap)) is not None:
@@ -133,7 +133,7 @@ class Matching:
         ours = grouped(self.bank, _by_amount)
         self._take(
             (line, row)
-            for line, row in pairs_by(self.bank, self.book, _by_amount, _FAR_DAYS)
+            for line, row in pairs_by(self.bank, self.book, _by_amount, FAR_DAYS)
             if abs(_month(line) - _month(row)) <= 1
             and (
                 look_alike(line, row)
@@ -149,18 +149,18 @@ class Matching:
 
     def match_ahead(self, after: Sequence[Line]) -> None:
         """Match with the rows of the ledger's next month, most of which have lines that are not here yet."""
-        self._take(_reversed(list(self.book), after, _FAR_DAYS))
+        self._take(_reversed(list(self.book), after, FAR_DAYS))
         self._take(_charges(self.bank, after))
         taken = set(chain.from_iterable(self.matches))
         # An amount that the last weeks had too comes every month.
         fresh = (
             row
             for row in after
-            if row not in taken and (row.day - self._booked.get(row.amount, date.min)).days > _FAR_DAYS
+            if row not in taken and (row.day - self._booked.get(row.amount, date.min)).days > FAR_DAYS
         )
         self._take(
             (line, row)
-            for line, row in pairs_by(self.bank, fresh, _by_amount_and_cash, _FAR_DAYS)
+            for line, row in pairs_by(self.bank, fresh, _by_amount_and_cash, FAR_DAYS)
             if _month(row) - _month(line) == 1
             and (
                 step_of(line.amount) < _ROUND
@@ -211,10 +211,10 @@ def _charges(bank: Iterable[Line], book: Iterable[Line]) -> list[Pair]:
 
     months = grouped(bank, lambda x: (_month(x), x.kind) if x.kind in CHARGES else None).values()
     sums = [Line(x[-1].day, total(x), kind=x[0].kind, parts=tuple(x)) for x in months]
-    pairs = pairs_by(sums, book, key, _FAR_DAYS)
+    pairs = pairs_by(sums, book, key, FAR_DAYS)
     taken = {line for whole, row in pairs for line in (*whole.parts, row)}
     rest = ((line for line in side if line not in taken) for side in (bank, book))
-    return pairs + pairs_by(next(rest), next(rest), key, _FAR_DAYS)
+    return pairs + pairs_by(next(rest), next(rest), key, FAR_DAYS)
 
 
 def _making(amounts: Sequence[Decimal], wanted: Decimal) -> Sequence[int] | None:

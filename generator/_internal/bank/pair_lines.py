@@ -14,6 +14,7 @@ Pair = tuple[Line, Line]
 Key = Callable[[Line], Hashable]
 # Up to so many possible pairs are compared one by one.
 _FEW = 400
+FAR_DAYS = 62
 
 
 def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
@@ -28,6 +29,13 @@ def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
 def days_apart(first: Line, second: Line) -> int:
     """Return how many days lie between two lines."""
     return abs((first.day - second.day).days)
+
+
+def nearest_equal(line: Line, lines: Iterable[Line]) -> Line | None:
+    """Return the other side's line that has the amount of ``line``, if one lies within two months."""
+    equal = (x for x in lines if x.amount == line.amount and bool(x.row) != bool(line.row))
+    found = min(equal, key=lambda x: days_apart(x, line), default=None)
+    return found if found and days_apart(found, line) <= FAR_DAYS else None
 
 
 def look_alike(first: Line, second: Line) -> bool:

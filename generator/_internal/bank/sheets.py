@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from generator._internal.bank.bank_files import Explanation
 from generator._internal.bank.contradictions import contradiction
-from generator._internal.bank.lines import Line, LineKind, total
+from generator._internal.bank.lines import Line, LineKind, size_of, total
+from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.questions import Question
 from generator._internal.bank.reconcile import Outstanding, Reconciliation
 from generator._internal.checks.books.named_party import is_firm
@@ -98,8 +99,8 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         book=len(result.ledger.lines),
         day=result.month.end,
     )
-    left = {(x.line.amount, not x.line.row): x.line for x in result.outstanding if not x.later}
-    sizes = {match: _size(match) for match in result.unproved}
+    left = grouped((x.line for x in result.outstanding if not x.later), lambda line: line.amount)
+    sizes = {match: size_of(match) for match in result.unproved}
     unproved = sorted(sizes, key=lambda match: (-sizes[match], match[0].day))
     unproved_text = _("有 {count} 处，共 {amount} 元，只凭金额和日期对上，没有证实钱给了谁、从谁来。").format(
         count=len(unproved), amount=money(sum(sizes.values(), Decimal(0)))
@@ -111,7 +112,10 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         basis,
         [(*left, *right) for left, right in zip(book, bank, strict=True)],
         money(result.difference),
-        [_item(item, left.get((item.line.amount, bool(item.line.row)))) for item in result.outstanding],
+        [
+            _item(item, nearest_equal(item.line, left.get(item.line.amount, ())))
+            for item in result.outstanding
+        ],
         _verdict(result, mark),
         result.agrees,
         mark is not None,
@@ -120,12 +124,6 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
         unproved_text if unproved else "",
         list(map(_match, unproved)),
     )
-
-
-def _size(match: Sequence[Line]) -> Decimal:
-    """Return the money that a match moved at the bank; what went out and came back counts once."""
-    bank = [x for x in match if not x.row] or list(match)
-    return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
 
 
 def _match(match: Sequence[Line]) -> str:
@@ -147,7 +145,7 @@ def _question(question: Question) -> SheetQuestion:
         text = _(
             "下面 {count} 处，共 {amount} 元，只有金额相同。请对照银行回单，都没有错的，写一条说明确认。"
         )
-        amount = sum((_size(match) for match, _why in question.doubts), Decimal(0))
+        amount = sum((size_of(match) for match, _why in question.doubts), Decimal(0))
         text = text.format(count=len(question.doubts), amount=money(amount))
     lines = [
         _("{row}：{request}").format(row=_(why), request=_match(match)) for match, why in question.doubts

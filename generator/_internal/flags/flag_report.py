@@ -14,6 +14,7 @@ from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
 from generator._internal.flags.find_flags import red_flags_of
 from generator._internal.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, Step
+from generator._internal.flags.ordered_notes import ordered_notes
 from generator._internal.flags.read_flags import CountyFlags
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
@@ -213,12 +214,11 @@ class FlagReport:
         yield from self._minutes()
         yield from self._spot_check()
         if len(found.villages) == 1:
-            red_flags, titles = red_flags_of(found.config), dict[str, list[str]]()
-            for note in found.unseen(next(iter(found.villages))).not_compared:
-                if not note.quotes_minutes:
-                    titles.setdefault(note.reason, []).append(_(red_flags[note.name].title))
-            yield from (_("没有比对的："),) if titles else ()
-            yield from (f"  {reason}（{'；'.join(rules)}）" for reason, rules in titles.items())
+            red_flags = red_flags_of(found.config)
+            sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
+            yield from (_("没有比对的："),) if sentences else ()
+            for sentence, rules in sentences.items():
+                yield f"  {sentence}（{'；'.join(_(red_flags[name].title) for name in rules)}）"
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []

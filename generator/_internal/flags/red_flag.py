@@ -205,7 +205,7 @@ class RedFlag(ABC):
         if rows:
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
-            yield self.not_compared(books, reason + where, total or None)
+            yield NotCompared(self.name, books.village.slug, reason + where, total or None, names_rows=True)
 
 
 def _place(row: Row) -> tuple[str, str, int]:

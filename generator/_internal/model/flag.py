@@ -136,7 +136,8 @@ class NotCompared(NamedTuple):
     """Why the red flag ``name`` could not look at some or all records of a ``village``, as a sentence.
 
     ``amount`` is the money of the particular rows that it is about, if any. One that ``quotes_minutes`` is
-    about rows that raise no flag only because of a meeting's words.
+    about rows that raise no flag only because of a meeting's words. One that ``names_rows`` stands before
+    those on whole tables.
     """
 
     name: str
@@ -144,6 +145,7 @@ class NotCompared(NamedTuple):
     reason: str
     amount: Decimal | None = None
     quotes_minutes: bool = False
+    names_rows: bool = False
 
 
 def minutes_by_rule(notes: Iterable[NotCompared]) -> dict[str, list[NotCompared]]:

@@ -36,47 +36,42 @@ _LAST_FORM = lazy_regex(
     f"|{_FORM}|中心|政府|[局所院站队社行部会])$"
 )
 # Money and invoices pass through these on another's behalf.
-_GO_BETWEEN = lazy_regex("财政|国库|税务|银行|信用社|联社|支付|财付通|银联|代[发付收理]|批量|清算|过渡")
+_GO_BETWEEN = lazy_regex(
+    r"(?:\w*(?:财政(?:和?(?:经管|农经|金融|审计|国资|统计))?(?:分?局|[所厅]|办公?室?)?"
+    r"(?:(?:国库)?(?:集中)?(?:支付|结算|核算|服务|管理)中心)?"
+    r"|国库(?:集中)?(?:[支收]付中心)?|金库\w*支库|税务(?:[总分]?局|所)(?:\w*办税服务厅)?"
+    r"|(?:三资|会计|财务|村账|资金)\w{0,4}代理(?:服务|核算)?中心)"
+    r"|\w*(?:银行|信用(?:合作)?联?社|农商行|农信联?社|[县市区]联社)(?:股份)?(?:有限(?:责任)?公司)?"
+    r"(?:\w*(?:[分支]行|分理处|分社|信用社|储蓄所|营业所))?(?:营业[部室])?"
+    r"|(?:支付宝|财付通|微信支付|(?:中国)?银联(?:商务)?|\w*支付(?=\w*公司))(?:支付|网络|技术|科技|服务)*"
+    r"(?:(?:股份)?有限(?:责任)?公司)?)"
+    r"(?:\w{0,8}(?:专户|(?:专用|资金|余额)账户|过渡户|备付金|代管资金)|代开\w{0,2})?"
+)
+# A bank's own account for money on its way.
+_PASSAGE = lazy_regex(
+    "(?=.*(?:代[发付收理]|批量|清算|过渡))"
+    "(?:代[发付收理扣]|批量|清算|过渡|待|其他|应付|工资|补贴|业务|资金|款项?|转账|内部|暂挂|专用|中间)+[专账]?户?"
+)
+# What follows the trade in the name of a firm that is of that trade.
+_AFTER_TRADE = (
+    r"(?:通信|网络|服务|工程|安装|装饰|传媒|设计|制作|管理|咨询|销售|材料|用品|集团\w{0,4}?)*(?:股份)?(?:有限)?(?:责任)?"
+    rf"(?:{_FORM}|[局所站队社行部]|中心)(?:\w*(?:[分支]公司|供电(?:[所局]|公司)|营业厅))?$"
+)
+# A firm's name without its legal form: 晨光文具.
+_WITHOUT_FORM = lazy_regex(
+    r"\w{2,}(?:文具|机电|建材|电器|电气|电脑|五金|商贸|贸易|农资|百货|家具|广告|图文|印务|印刷|机械|设备|管业|钢材|水泥|砂石"
+    "|建筑|建设|装饰|园林|苗圃|科技|物流|运输|汽修|餐饮|宾馆|烟酒|粮油|药房|药业|种业|灯饰|门窗|线缆|实业|集团)"
+)
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
-_TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
-_COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
 _LONGEST_BARE_NAME = 3
-_OWN_BODY = (
-    r"(?:^|[省市县区旗镇乡道木处共(（]){}(?:村|社区|嘎查)?(?:$|[)）]|[村居]民?委|委员?会|股份|经济|经联|集体|党|总?支部"
-    r"|[村居]务|第?[\d一二三四五六七八九十]+[组社村]|\w{{0,5}}(?:小组|经济合作社))"
-)
 
 
-def is_own_body(name: str, village: str) -> bool:
-    """Return whether ``name`` is the village's committee, collective, party branch or one of its groups."""
-    return bool(re.search(_OWN_BODY.format(re.escape(_stem(village))), name))
-
-
-def _stem(village: str) -> str:
-    return re.sub("(?<=.)(?:村|社区|嘎查)$", "", village)
-
-
-def lies_elsewhere(name: str, village: str, township: str, county: str) -> bool:
-    """Return whether ``name`` puts another township or county before the village's; "" is not known.
-
-    A 市 may be the city above the county, and so tells nothing.
-    """
-    above = name.rpartition(_stem(village))[0]
-    if _TOWNSHIP.search(above):
-        own = _proper_name(township)
-        if own not in above:
-            return True
-        above = above.rpartition(own)[0] if own else ""
-    return bool(_COUNTY.search(above)) and _proper_name(county) not in above
-
-
-def _proper_name(place: str) -> str:
-    """Return what is left of a county's or township's name however it is shortened."""
-    name = re.sub("^..+[省市](?=..)", "", place)
-    return name[:2] if "族" in name else re.sub("(?<=..)(?:[县区旗市镇乡]|街道.*|苏木)$", "", name)
+def has_legal_form(name: str) -> bool:
+    """Return whether a name has a word such as 公司 or 店."""
+    return bool(re.search(_FORM, name))
 
 
 def is_firm(name: str) -> bool:
@@ -89,9 +84,15 @@ def is_for_many(text: str) -> bool:
     return bool(_FOR_MANY.search(text))
 
 
+@lru_cache(maxsize=8_192)
 def is_go_between(name: str) -> bool:
-    """Return whether money passes through ``name`` on another's behalf."""
-    return bool(_GO_BETWEEN.search(name))
+    """Return whether all of ``name`` is a finance or tax office's, a bank's or a payment service's."""
+    text = plain(name).replace("(中国)", "")
+    first, _bracket, aside = text.removesuffix(")").partition("(")
+    # Brackets may only say which account or branch is meant.
+    if aside and not (re.search("(?:[村户]|社区|资金|代开|[分支]行)$", aside) or is_go_between(aside)):
+        return False
+    return bool(_GO_BETWEEN.fullmatch(first) or _PASSAGE.fullmatch(first))
 
 
 @lru_cache(maxsize=8_192)
@@ -105,7 +106,7 @@ def payees_named(payee: str) -> tuple[str, ...]:
 def firms_named(summary: str) -> tuple[str, ...]:
     """Return the firms that a summary names anywhere."""
     text = plain(summary)
-    if not re.search(_FORM, text):
+    if not has_legal_form(text):
         return tuple(_SHORT_NAME.findall(text))
     found = ((_BEFORE_NAME.sub("", words), form) for words, form in _NAMED.findall(text))
     return tuple(name + form for name, form in found if len(name) > 1 and not _OCCASION.search(name))
@@ -206,10 +207,20 @@ def has_same_body(named: str, name: str) -> bool:
 
 def may_be(named: str, name: str) -> bool:
     """Return whether ``name`` is the party ``named``, or of its kind where that is only 保险公司."""
-    ours = _parts(named)
-    if not ours.places and _TRADE.fullmatch(ours.body) and is_firm(name) and not _UNREAD.search(name):
-        return re.sub("电[力网]", "供电", ours.body)[-2:] in re.sub("电[力网]", "供电", name)
+    if trade := _trade_of(named, name):
+        return bool(re.search(trade + _AFTER_TRADE, _as_supplier(re.sub(r"\([^()]*\)", "", plain(name)))))
     return is_same(named, name)
+
+
+def _trade_of(named: str, name: str) -> str:
+    """Return the word that the firm ``name`` must have, if ``named`` is only a kind of firm."""
+    ours = _parts(named)
+    is_kind = not ours.places and _TRADE.fullmatch(ours.body)
+    return _as_supplier(ours.body)[-2:] if is_kind and is_firm(name) and not _UNREAD.search(name) else ""
+
+
+def _as_supplier(name: str) -> str:
+    return re.sub("电[力网]", "供电", name)
 
 
 def is_named(summary: str, payee: str, name: str) -> bool:
@@ -222,7 +233,20 @@ def is_named(summary: str, payee: str, name: str) -> bool:
 
 def is_other_seller(summary: str, payee: str, seller: str) -> bool:
     """Return whether a row names another firm; a person who is paid may have bought for the village."""
-    return names_another(summary, payee if is_firm(payee) else "", seller)
+    is_business = is_firm(payee) or _WITHOUT_FORM.fullmatch(party_of(payee))
+    return names_another(summary, payee if is_business else "", seller)
+
+
+def is_shown_seller(summary: str, payee: str, seller: str) -> bool | None:
+    """Return whether ``seller`` is whom a row names, in each place; None if it names nobody."""
+    if is_named(summary, payee, seller):
+        return True
+    if not (sources := _sources(summary, payee)):
+        return None
+    return all(
+        any(may_be(one, seller) or may_be(legal_person(one), legal_person(seller)) for one in names)
+        for names in sources
+    )
 
 
 def is_unlike_seller(summary: str, payee: str, seller: str) -> bool:
@@ -234,8 +258,10 @@ def is_unlike_seller(summary: str, payee: str, seller: str) -> bool:
         # Other words of a summary may stand before a name.
         starts = range(1, len(named) - 3) if named not in plain(payee) and not _parts(named).places else ()
         return any(
-            may_be(ours, theirs) or any(is_same(ours[at:], theirs) for at in starts)
+            (trade in _as_supplier(theirs) if (trade := _trade_of(ours, theirs)) else is_same(ours, theirs))
+            or any(is_same(ours[at:], theirs) for at in starts)
             for ours, theirs in {(named, seller), (legal_person(named), legal_person(seller))}
         )
 
-    return any(not any(map(fits, names)) for names in _sources(summary, payee if is_firm(payee) else ""))
+    sources = _sources(summary, payee if is_firm(payee) else "")
+    return is_other_seller(summary, payee, seller) or any(not any(map(fits, names)) for names in sources)

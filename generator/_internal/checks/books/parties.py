@@ -5,7 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.checks.books.fitted_parties import FittedParties, fitted_parties
-from generator._internal.checks.books.named_party import is_own_body, lies_elsewhere
+from generator._internal.checks.books.phrases.own_bodies import (
+    is_own_body,
+    lies_elsewhere,
+    lies_here,
+    may_be_own_body,
+)
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.finding import Finding, Place
@@ -39,7 +44,13 @@ def parties_of(books: Books, entry: LedgerEntry) -> Parties:
 def is_ours(books: Books, name: str) -> bool:
     """Return whether ``name`` is a body of this village, and not of a namesake."""
     village, county = books.village.name, books.config.settings.county_name
-    return is_own_body(name, village) and not lies_elsewhere(name, village, books.once(_township), county)
+    return is_own_body(name, village) and lies_here(name, village, books.once(_township), county)
+
+
+def may_be_ours(books: Books, name: str) -> bool:
+    """Return whether ``name`` is not plainly another's than a body of this village."""
+    village, county = books.village.name, books.config.settings.county_name
+    return may_be_own_body(name, village) and not lies_elsewhere(name, village, books.once(_township), county)
 
 
 def _township(books: Books) -> str:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
@@ -11,14 +12,16 @@ from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.contradictions import contradiction
-from generator._internal.bank.lines import BankError, Line, LineKind, Statement
+from generator._internal.bank.lines import BankError, Line, LineKind, Statement, size_of
 from generator._internal.bank.marks import standing_marks
+from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.flagged_rows import flagged_row
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.period import Period
@@ -69,6 +72,15 @@ class _BankFlag(RedFlag):
             total = sum((abs(line.amount) for line in lines), Decimal(0))
             yield self.not_compared(books, reason + _("见对账单上 {days} 的各笔。").format(days=days), total)
 
+    def on_matches(self, books: Books, reason: str, matches: Sequence[Sequence[Line]]) -> NotCompared:
+        """Return a note with the money of ``matches``, and their rows or else the bank's days."""
+        amount = sum(map(size_of, matches), Decimal(0))
+        if rows := [x.row for match in sorted(matches, key=size_of, reverse=True) for x in match if x.row]:
+            reason += _("见{rows}。").format(rows=title_of_rows(rows))
+        if days := sorted({x.day for match in matches if not any(x.row for x in match) for x in match}):
+            reason += _("见对账单上 {days} 的各笔。").format(days=_("、").join(map(str, days)))
+        return self.not_compared(books, reason, amount)._replace(names_rows=True)
+
 
 def _marked(books: Books) -> set[tuple[str, str]]:
     return {(mark.month, mark.entity) for mark in standing_marks(books)}
@@ -95,12 +107,40 @@ def _unmatched(result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
     return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
 
 
-def _said_of_equal(result: Reconciliation, line: Line) -> str:
-    """Return why an unmatched line of the other side is not ``line`` despite its amount, if there is one."""
-    equal = (x.line for x in _unmatched(result, in_ledger=not line.row) if x.line.amount == line.amount)
-    other = min(equal, key=lambda x: abs(x.day - line.day), default=None)
-    reason = contradiction((line, other)) if other else ""
-    return reason and _("有金额相同的一笔，但{reason}").format(reason=_(reason)) + _("。")
+def _left_over(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
+    """Return each entity's unmatched lines of all months, by amount."""
+    lines: dict[str, list[Line]] = {}
+    for result in books.once(reconciliations):
+        items = (*_unmatched(result, in_ledger=False), *_unmatched(result, in_ledger=True))
+        lines.setdefault(result.entity, []).extend(item.line for item in items)
+    return {entity: grouped(own, lambda line: line.amount) for entity, own in lines.items()}
+
+
+def _equal_to(books: Books, result: Reconciliation, line: Line) -> Line | None:
+    return nearest_equal(line, books.once(_left_over)[result.entity][line.amount])
+
+
+def _said_of_equal(line: Line, other: Line) -> str:
+    """Return that the other side has the amount of ``line``, and why that is no match."""
+    said = (
+        _("账上 {day} 有金额相同的一笔，但{reason}。")
+        if other.row
+        else _("对账单上 {day} 有金额相同的一笔，但{reason}。")
+    )
+    return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
+
+
+def _row_of(books: Books, line: Line) -> FlaggedRow:
+    """Return where a line of either side stands."""
+    if line.row:
+        return flagged_row(line.row)
+    statements = (one for result in books.once(reconciliations) for one in result.statements)
+    own = (one for one in statements if one.account.number == line.account and line.day <= one.month.end)
+    return _statement_row(books, next(own), line)
+
+
+def _is_next_month(result: Reconciliation, line: Line | None) -> bool:
+    return line is not None and result.month.end < line.day <= result.month.following.end
 
 
 def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
@@ -142,7 +182,7 @@ class OnlyAtBank(_BankFlag):
     question = N_("银行的这一笔，为什么没有记账？")
     rule = N_(
         "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条。"
-        "有说明而正好相抵的几笔，列为没有比对。只凭金额和日期对上的，和有人确认过的，不问。"
+        "有说明而正好相抵的几笔、写着冲正的一出一进、只是金额相同而还没有人确认的，列为没有比对。有人确认过的不问。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
@@ -157,19 +197,14 @@ class OnlyAtBank(_BankFlag):
             ):
                 reason = _("{entity}有 {count} 个月没有对账单，没有比对")
                 yield self.not_compared(books, reason.format(entity=translate_term(entity), count=count))
+        yield from self._unconfirmed(books, results)
         for result in results:
             if _is_wrongly_marked(books, result):
                 reason = _("{month}现在对不平，网页上却还写着「已与银行对账」，请重新对账")
                 yield self.not_compared(books, reason.format(month=result.month.title))
-            for question in (question for question in result.questions if not question.explanation):
-                reason = (
-                    _("{month}还缺一个账户的对账单，没有比对")
-                    if question.account
-                    else _("{month}有 {count} 处和银行只是金额相同，还没有人确认")
-                )
-                yield self.not_compared(
-                    books, reason.format(month=result.month.title, count=len(question.doubts))
-                )
+            if any(question.account and not question.explanation for question in result.questions):
+                reason = _("{month}还缺一个账户的对账单，没有比对")
+                yield self.not_compared(books, reason.format(month=result.month.title))
             yield from self.cancelled(books, result, in_ledger=False)
             items = _unmatched(result, in_ledger=False)
             if not _is_overdue(books, result):
@@ -177,7 +212,6 @@ class OnlyAtBank(_BankFlag):
                 continue
             is_charge = {item: item.line.kind in (LineKind.FEE, LineKind.INTEREST) for item in items}
             charges = [item for item in items if is_charge[item]]
-            statements = {statement.account.number: statement for statement in result.statements}
             for group in filter(None, (*([item] for item in items if not is_charge[item]), charges)):
                 lines = [item.line for item in group]
                 amount = sum((abs(line.amount) for line in lines[1:]), abs(lines[0].amount))
@@ -194,9 +228,12 @@ class OnlyAtBank(_BankFlag):
                     side=side_of(lines[0]),
                 )
                 said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
-                message += _said_of_equal(result, lines[0]) + said
+                if equal := _equal_to(books, result, lines[0]):
+                    message += _said_of_equal(lines[0], equal)
+                    lines.append(equal)
+                message += "" if _is_next_month(result, equal) else said
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
-                rows = tuple(_statement_row(books, statements[line.account], line) for line in lines)
+                rows = tuple(_row_of(books, line) for line in lines)
                 yield Flag(
                     self.name,
                     books.village.slug,
@@ -208,6 +245,21 @@ class OnlyAtBank(_BankFlag):
                     is_likely,
                 )
 
+    def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[NotCompared]:
+        """Yield notes on the matches that wait for a person's word, and on what a bank is said to undo."""
+        questions = (one for result in results for one in result.questions if not one.explanation)
+        if doubts := list(dict.fromkeys(match for one in questions for match, _why in one.doubts)):
+            reason = _("有 {count} 处和银行只是金额相同，还没有人确认，见调节表。")
+            yield self.on_matches(books, reason.format(count=len(doubts)), doubts)
+        at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
+        if undone := [match for match in at_bank if match[0].account == match[-1].account]:
+            reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
+            yield self.on_matches(books, reason, undone)
+
+
+def _unproved(results: Sequence[Reconciliation]) -> list[tuple[Line, ...]]:
+    return list(dict.fromkeys(match for result in results for match in result.unproved))
+
 
 class OnlyInLedger(_BankFlag):
     """The ledger has a bank row that the bank lacks."""
@@ -217,7 +269,7 @@ class OnlyInLedger(_BankFlag):
     question = N_("账上记在银行存款里的这一笔，银行为什么没有？")
     rule = N_(
         "账上银行存款的一笔，到下个月的账公开或到期时，交来的对账单里还没有；有说明的，下个月的对账单里也没有才算。"
-        "有说明而正好相抵的几笔，列为没有比对。只凭金额和日期对上的，和有人确认过的，不问。"
+        "有说明而正好相抵的几笔，和只凭金额和日期对上的，列为没有比对。有人确认过的不问。"
     )
     why = N_("虚记的支出能抵掉取走的钱；记了收入却没有存进去的钱，还在个人手里。")
     innocent = N_("支票还没有兑付；其实是现金收付；走的是另一个账户。")
@@ -247,12 +299,20 @@ class OnlyInLedger(_BankFlag):
                     amount=money(abs(line.amount)),
                     side=side_of(line),
                 )
-                message += _said_of_equal(result, line)
-                message += (
-                    _("下个月的对账单里也没有。") if is_sure else _("下个月的对账单还没有交来，可能在那里。")
-                )
+                equal = _equal_to(books, result, line)
+                message += _said_of_equal(line, equal) if equal else ""
+                if not is_sure:
+                    message += _("下个月的对账单还没有交来，可能在那里。")
+                elif not _is_next_month(result, equal):
+                    message += _("下个月的对账单里也没有对得上的。")
                 if line.row is not None:
-                    yield self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
+                    flag = self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
+                    yield replace(flag, rows=(*flag.rows, _row_of(books, equal))) if equal else flag
+        if matches := [match for match in _unproved(results) if any(line.row for line in match)]:
+            reason = _("有 {count} 处，共 {amount} 元，只凭金额和日期和银行对上，没有证实钱给了谁、从谁来。")
+            reason = reason.format(count=len(matches), amount=money(sum(map(size_of, matches), Decimal(0))))
+            # They show no trace, and must not outrank the notes that do.
+            yield self.on_matches(books, reason, matches)._replace(amount=None)
 
 
 class BankBalanceDiffers(_BankFlag):

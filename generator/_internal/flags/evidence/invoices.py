@@ -11,9 +11,9 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_other_seller, is_unlike_seller
+from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_seller
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.parties import is_ours, parties_of
+from generator._internal.checks.books.parties import is_ours, may_be_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
@@ -31,7 +31,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
-_PAID_BACK_WITHIN, _MOST_ROWS = 180, 20
+_PAID_BACK_WITHIN, _MOST_ROWS, _YEAR = 180, 20, 365
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
 
 
@@ -282,6 +282,7 @@ class InvoiceOtherBuyer(RedFlag):
     question = N_("别人名下的发票为什么由村里付钱？")
     rule = N_(
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
+        "要整个名称都是才算本村：村名后面是人名、公司或养殖场的不是；看不出是不是的，列为没有比对。"
         "一年里同一个购买方算一条。"
         "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
@@ -297,8 +298,12 @@ class InvoiceOtherBuyer(RedFlag):
         yield from _nameless(self, books, "buyer")
         groups: dict[tuple[int, str], list[tuple[LedgerEntry, list[Invoice]]]] = {}
         paid_back: list[tuple[Row, Decimal]] = []
+        unsure: list[tuple[Row, Decimal]] = []
         for one in books.once(_invoiced):
-            others = [i for i in one.invoices if i.buyer and not is_ours(books, i.buyer)]
+            unknown = [i for i in one.invoices if i.buyer and not is_ours(books, i.buyer)]
+            others = [i for i in unknown if not may_be_ours(books, i.buyer)]
+            if len(others) < len(unknown):
+                unsure.append((one.entry.row, one.entry.amount))
             if others and _is_paid_back(books, one.entry):
                 paid_back.append((one.entry.row, one.entry.amount))
                 continue
@@ -307,6 +312,8 @@ class InvoiceOtherBuyer(RedFlag):
                 groups.setdefault((one.entry.day.year, buyer), []).append((one.entry, own))
         reason = _("有的发票开给别人，写着代付；前后半年有同样金额的收入，不能肯定就是收回的这一笔。")
         yield from self.unproved(books, reason, paid_back)
+        reason = _("有的发票，购买方带着本村的村名，看不出是不是本村的村委会、集体或小组。")
+        yield from self.unproved(books, reason, unsure)
         for group in groups.values():
             amount = sum(
                 (min(e.amount, sum((abs(i.most or e.amount) for i in own), Decimal(0))) for e, own in group),
@@ -330,7 +337,8 @@ class InvoiceOtherSeller(RedFlag):
     question = N_("付给这一家的钱，为什么用别家的发票？")
     rule = N_(
         "账上的对方或摘要写明了一家单位，所附发票的销售方不是它，或者地名、行业、组织形式不一样。二维码里没有销售方，只有照片的不比。"
-        "收款方是个人的，不拿他和销售方比；销售方是税务、财政、银行这类代开、代收单位的，不问。"
+        "「晨光文具」这样以行业结尾的简称也算单位。列为没有比对的：收款方是个人或看不出是单位的，账上没有写收款方的，"
+        "销售方的整个名称是税务、财政、银行这类代开、代收单位的。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
@@ -341,6 +349,8 @@ class InvoiceOtherSeller(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment, without the seller's name: it may be a person's."""
         yield from _nameless(self, books, "seller")
+        unsure: list[tuple[Row, Decimal]] = []
+        unnamed: list[_Invoiced] = []
         for one in books.once(_invoiced):
             entry, payee = one.entry, parties_of(books, one.entry).payee
             if other := next(
@@ -355,6 +365,17 @@ class InvoiceOtherSeller(RedFlag):
                 yield self.flag(
                     [entry.row], entry.amount, message.format(number=other.short_number), is_likely=True
                 )
+            else:
+                shown = {is_shown_seller(entry.summary, payee, i.seller) for i in one.invoices if i.seller}
+                if False in shown:
+                    unsure.append((entry.row, entry.amount))
+                elif None in shown:
+                    unnamed.append(one)
+        reason = _("有的发票，看不出销售方是不是账上写的收款方；可能是简称、个人垫付或代开。")
+        yield from self.unproved(books, reason, unsure)
+        reason = _("附着发票的 {count} 笔、共 {amount} 元，账上看不出收款方，销售方没有比对")
+        paid = sum((one.entry.amount for one in unnamed), Decimal(0))
+        yield from _unread(self, books, reason.format(count=len(unnamed), amount=money(paid)), unnamed)
 
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:
@@ -394,6 +415,7 @@ class InvoiceLate(RedFlag):
     question = N_("付款的时候凭的是什么？")
     rule = N_(
         "开票日期比付款晚 {invoice_days} 天以上。分次付的，从最后一次算起；一半以上早就付了的，列为没有比对。"
+        "开票日期比付款早一年以上的，也列为没有比对。"
     )
     why = N_("事后补开的发票，可能只是为了把账做平。")
     innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
@@ -440,6 +462,13 @@ class InvoiceLate(RedFlag):
         }
         reason = _("有的发票分次付款，大部分钱在开票很久以前就付了，只有最后一次离得近。")
         yield from self.unproved(books, reason, list(early.items()))
+        old = [
+            (one.entry.row, one.entry.amount)
+            for one in books.once(_invoiced)
+            if any(i.day and (one.entry.day - i.day).days > _YEAR for i in one.invoices)
+        ]
+        reason = _("有的发票是付款一年多以前开的；看不出是付旧欠，还是以前已经报过。")
+        yield from self.unproved(books, reason, old)
 
 
 class InvoiceInDoubt(RedFlag):

@@ -8,6 +8,7 @@ from operator import attrgetter
 from statistics import median
 
 from generator._internal.checks.books.newest_rows import current_rows
+from generator._internal.checks.books.phrases.household_names import head_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, plain
@@ -343,7 +344,7 @@ def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
     own = (
         lease.area or ZERO
         for lease in books.once(leases_of)
-        if party_of(lease.row.text("承包方")).endswith(name)
+        if head_of(lease.row.text("承包方")).endswith(name)
         and not _NO_FIELD.search(lease.row.text("标的"))
         and (lease.row.day("到期日") or start) >= start
         and (lease.row.text("状态") != "已终止" or lease.row.resource.period.end >= start)

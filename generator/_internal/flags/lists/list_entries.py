@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 
+from generator._internal.checks.books.phrases.household_names import head_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of, places_of, plain
+from generator._internal.checks.books.wording import places_of, plain
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ERASED, ZERO
 from generator._internal.system.lazy_regex import lazy_regex
@@ -22,11 +23,15 @@ Household = tuple[str, str]
 
 @dataclass(slots=True, eq=False)
 class ListEntry:
-    """A row of a list. ``household`` is its group and name as they are compared, and is never printed."""
+    """A row of a list. ``household`` is its group and name as they are compared.
+
+    Neither that nor the name as ``written`` is ever printed.
+    """
 
     resource: Resource
     position: int
     household: Household
+    written: str
     quantity: Decimal
     unit: str
     rate: Decimal | None
@@ -60,7 +65,8 @@ def entries_of(resource: Resource) -> list[ListEntry]:
         ListEntry(
             resource,
             at,
-            (_group(group or ""), name if name.isalpha() else party_of(name)),
+            (_group(group or ""), head_of(name)),
+            name,
             quantity or ZERO,
             unit or usual,
             rate,

@@ -7,6 +7,7 @@ from decimal import Decimal
 from itertools import groupby
 
 from generator._internal.checks.books.negation import affirmed
+from generator._internal.checks.books.phrases.household_names import names_within
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
@@ -39,6 +40,8 @@ class ListedTwice(RedFlag):
         "两份名单里数量相同、钱数不同的，当作补发差额；过半的户又出现在后一期名单里的，当作下一批，"
         "都列为没有比对。"
         "半亩不算零头：组不同、姓名相同、面积又是同样的整亩或半亩的，列为没有比对。"
+        "姓名后面的「户」「一家」「等 3 人」不算不同；"
+        "写着同组另一位户主的姓名的（「某某之妻」），列为没有比对。"
         "姓名空着或已经删除的行不比。"
     )
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
@@ -85,6 +88,8 @@ class ListedTwice(RedFlag):
         yield from self.unproved(books, reason, classed)
         reason = _("有的户在相隔不久的两份救助名单上都按月领了；名单没有写是哪几个月的，不知道有没有重复。")
         yield from self.unproved(books, reason, list(_overlapping(lists)))
+        reason = _("有的户主一栏里有同组另一位户主的姓名，看不出是不是同一户。")
+        yield from self.unproved(books, reason, list(_named_after_others(lists)))
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -119,9 +124,7 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
     for resource, entries in lists:
         period, is_by_area = resource.period, bool(entries) and entries[0].unit == "亩"
         is_welfare = resource.item.name == "welfare_list"
-        seen = spans.setdefault(
-            (resource.item.name, scheme_of(resource), period.start.year if is_by_area else period), {}
-        )
+        seen = spans.setdefault(_span(resource, entries), {})
         # A list that has most households of an earlier period again is the next instalment or season.
         earlier = [one.resource.period for e in entries if (one := seen.get(e.household))] if seen else []
         known = sum(len(list(run)) for other, run in groupby(earlier) if other != period)
@@ -141,6 +144,25 @@ def _repeats(lists: _Lists) -> Iterator[tuple[ListEntry, ListEntry, bool]]:
                 first = seen.setdefault((entry.household, entry.row.text("类别"), resource.path), entry)
             if first is not entry and not _is_explained(first, entry):
                 yield first, entry, False
+
+
+def _named_after_others(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:
+    """Yield the rows whose 户主 holds the name of another on the lists of that scheme and period."""
+    spans: dict[object, list[ListEntry]] = {}
+    for resource, entries in lists:
+        spans.setdefault(_span(resource, entries), []).extend(entries)
+    for entries in spans.values():
+        heads = {entry.household: entry for entry in entries}
+        for entry in entries:
+            keys = ((entry.household[0], name) for name in names_within(entry.written))
+            if other := next((heads[key] for key in keys if key in heads), None):
+                yield from ((entry.row, entry.amount), (other.row, None))
+
+
+def _span(resource: Resource, entries: Sequence[ListEntry]) -> tuple[object, ...]:
+    """Return what the lists share on which a household should stand once."""
+    period, is_by_area = resource.period, bool(entries) and entries[0].unit == "亩"
+    return resource.item.name, scheme_of(resource), period.start.year if is_by_area else period
 
 
 def _overlapping(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:

@@ -13,6 +13,7 @@ from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.household_names import head_of, kin_of, names_within
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
@@ -287,6 +288,7 @@ class OfficerOnWelfare(RedFlag):
     rule = N_(
         "低保、特困或临时救助名单上的户主，和在任的村干部同名。同名的是别的组的组长的不算；"
         "一年内有会议记录写明干部申请救助、已经申报或回避，名单上又只有这一位的，列为没有比对。只比户主，比不了家里的其他人。"
+        "写作「某某户」「某某一家」「某某之妻」的也算；姓名夹在别的字里的，列为没有比对。"
         "金额是这一户在各期名单上的合计。"
         "是否在任，按名单那一期的最后一天算；那时已经离任的不问。"
     )
@@ -302,13 +304,15 @@ class OfficerOnWelfare(RedFlag):
         if reason := _why_unknown(books):
             yield self.not_compared(books, reason)
         found: dict[str, list[tuple[Mention, Row]]] = {}
+        unsure: list[tuple[Row, Decimal | None]] = []
         for row in books.rows("welfare_list"):
-            name, day = party_of(row.role("person")), row.resource.period.end
-            mention = mention_in(books, name, day)
-            if mention is None or mention.person != name:
-                continue
-            if not all(are_apart(o.post, row.text("组")) for o in officers_of(books) if o.name == name):
-                found.setdefault(name, []).append((mention, row))
+            written = row.role("person")
+            if mention := _officer_among(books, row, [head_of(written), *kin_of(written)]):
+                found.setdefault(mention.person, []).append((mention, row))
+            elif _officer_among(books, row, names_within(written)):
+                unsure.append((row, row.number("金额")))
+        reason = _("救助名单上有的户主一栏里有村干部的姓名，看不出是干部家，还是别人姓名的一部分。")
+        yield from self.unproved(books, reason, unsure)
         for listed in found.values():
             rows = [row for _mention, row in reversed(listed)]
             total = sum((row.number("金额") or Decimal(0) for row in rows), Decimal(0))
@@ -317,6 +321,16 @@ class OfficerOnWelfare(RedFlag):
                 continue
             message = listed[-1][0].said_of(_("名单第 {line} 行的户主").format(line=rows[0].line))
             yield self.flag(rows, total, message, is_likely=True, known_by=rows[-1])
+
+
+def _officer_among(books: Books, row: Row, names: list[str]) -> Mention | None:
+    """Return the officer who has one of the ``names`` of a list's row, unless he leads another group."""
+    for name in filter(None, names):
+        mention = mention_in(books, name, row.resource.period.end)
+        posts = (one.post for one in officers_of(books) if one.name == name)
+        if mention and mention.person == name and not all(are_apart(x, row.text("组")) for x in posts):
+            return mention
+    return None
 
 
 def _declaration(days: list[date], meeting: Meeting) -> str:

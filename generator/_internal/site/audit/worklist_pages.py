@@ -10,6 +10,7 @@ from math import ceil
 from pathlib import Path
 
 from generator._internal.flags.flag_log import FlagState, GoneFlag
+from generator._internal.flags.ordered_notes import ordered_notes
 from generator._internal.messages import _
 from generator._internal.model.flag import minutes_by_rule
 from generator._internal.model.site import Page
@@ -226,10 +227,7 @@ class WorklistPages:
     def village(self, village: Village) -> Page:
         """Return a village's flags with their rows, and what could not be compared there."""
         worklist, own = self._worklist, self.by_village.get(village.slug, ())
-        reasons: dict[str, dict[str, None]] = {}
         notes = worklist.not_compared.get(village.slug, ())
-        for note in (one for one in notes if not one.quotes_minutes):
-            reasons.setdefault(note.reason, {})[_(worklist.rules[note.name].title)] = None
         examined = worklist.examined.get(village.slug)
         view = VillageView(
             _("{village}要问的事").format(village=village.name),
@@ -238,7 +236,10 @@ class WorklistPages:
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
             spot_check=examined.found.spot_check if examined else "",
-            not_compared=[(reason, _("、").join(titles)) for reason, titles in reasons.items()],
+            not_compared=[
+                (sentence, _("、").join(_(worklist.rules[name].title) for name in names))
+                for sentence, names in ordered_notes(notes).items()
+            ],
             minutes=[
                 (_(worklist.rules[name].title), [note.reason for note in quoting])
                 for name, quoting in minutes_by_rule(notes).items()

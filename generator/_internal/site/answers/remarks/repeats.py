@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from generator._internal.checks.books.named_party import is_own_body
+from generator._internal.checks.books.phrases.own_bodies import is_own_body
 from generator._internal.checks.books.wording import are_apart
 from generator._internal.messages import _
 from generator._internal.model.answer_rule import RowChoice, pieces_of

@@ -1,0 +1,48 @@
+"""Reads whose household a list's 户主 is, however a clerk has written it."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.system.lazy_regex import lazy_regex
+
+_NUMBER = r"[\d一二两三四五六七八九十]+"
+# 王成家 may be a name, so a bare 家 counts only after three characters that begin with no double surname.
+_HOUSEHOLD = lazy_regex(
+    rf"(\w{{2,}}?)(?:(?:[一全]?户|户主|[一全]家|家庭|夫[妇妻]|等)(?:{_NUMBER}[口人户]人?)?|等[人户]"
+    rf"|{_NUMBER}[口人]|(?<=\w{{3}})(?<!(?:欧阳|司马|上官|诸葛|皇甫|令狐).)家)?"
+)
+_RELATIVE = lazy_regex(
+    r"(\w{2,}?)[之的]?(?:妻子?|丈?夫|配偶|老伴|[父母]亲?|儿[子媳]|女儿|家属|(?<=之)[子女])"
+)
+_LONGEST_NAME, _LONGEST_PIECE = 3, 6
+
+
+def head_of(name: str) -> str:
+    """Return the person of 冯国栋户, 冯国栋一家, 冯国栋等3人 or 户主冯国栋; any other name as compared."""
+    if len(name) <= _LONGEST_NAME and name.isalpha() and name[-1] not in "户等":
+        return name
+    found = _HOUSEHOLD.fullmatch(bare := party_of(name).removeprefix("户主"))
+    return found[1] if found else bare
+
+
+def kin_of(name: str) -> list[str]:
+    """Return the persons whose relative ``name`` is said to be, in brackets too: 冯国栋之妻."""
+    pieces = (piece for piece in re.findall(r"\w+", plain(name)) if len(piece) > _LONGEST_NAME)
+    return [found[1] for piece in pieces if (found := _RELATIVE.fullmatch(piece))]
+
+
+def names_within(name: str) -> list[str]:
+    """Return what in ``name`` may be another person's name than its head's; 王成功 does not name 王成."""
+    if len(name) <= _LONGEST_NAME and name[-1:] not in "家妻夫母父":
+        return []
+    head, found = head_of(name), list[str]()
+    for piece in map(head_of, re.findall(r"\w+", plain(name))):
+        found.append(piece)
+        if len(piece) > _LONGEST_NAME:
+            sizes = range(2, min(len(piece), _LONGEST_PIECE))
+            found += (piece[at : at + size] for size in sizes for at in range(len(piece) - size + 1))
+        elif piece[-1:] in "家妻夫母父":
+            found.append(piece[:-1])
+    return [one for one in found if one != head]

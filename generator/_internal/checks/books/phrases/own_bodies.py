@@ -1,0 +1,100 @@
+"""Says whether a name is, as a whole, that of one of the village's own bodies."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.checks.books.named_party import has_legal_form, is_go_between
+from generator._internal.checks.books.wording import plain
+from generator._internal.model.surnames import SURNAMES
+from generator._internal.system.lazy_regex import lazy_regex
+
+_TOWNSHIP = lazy_regex("(?:[镇乡]|街道|办事处|苏木)$")
+_COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
+_ABOVE = r"(?P<above>\w*(?:[省市县区旗镇乡州盟]|街道|办事处|苏木|中共|共产党))?"
+_GROUP = r"第?[\d一二三四五六七八九十]+(?:[组社村队]|(?:[村居]民)?小组)"
+_COLLECTIVE = "(?:集体)?(?:股份)?(?:经济(?:股份)?(?:合作|联合)+[总联]?社|经联社)"
+_BODY = lazy_regex(
+    rf"(?:{_GROUP}|\w{{0,5}}[村居]民小组)?(?:(?:[村居]民?|社区居民)?委员?会?|\w{{0,5}}{_COLLECTIVE}|股份合作社"
+    "|[村组]?集体(?:经济(?:组织)?)?|(?:党?总?支部?|党委)(?:委员会)?|[村居]?务监督委员会)?"
+)
+_ASIDE = lazy_regex(r"\w*(?:[专账]|基本|一般)户|代章|盖?章")
+# How a body's name begins or a hamlet's ends, whatever else there is.
+_LIKE_A_BODY = lazy_regex(
+    rf"^(?:[村居]民?委|委员?会|股份|经济|经联|集体|党|总?支部|[村居]?务|{_GROUP})|[组屯]$"
+)
+_OF_ANOTHER = lazy_regex(rf"[组社队会任记长员计纳][{SURNAMES}]\w\w?$|个人|场$")
+
+
+def is_own_body(name: str, village: str) -> bool:
+    """Return whether ``name`` is the village's committee, collective, party branch or one of its groups.
+
+    Before or in brackets there may be another of them, the office that keeps its money, or its account.
+    """
+    parts = _parts(name)
+    others = [part for part in parts if not _BODY.fullmatch(_after_village(part, village))]
+    return len(others) < len(parts) and all(
+        _BODY.fullmatch(part) or _ASIDE.fullmatch(part) or is_go_between(part) for part in others
+    )
+
+
+def may_be_own_body(name: str, village: str) -> bool:
+    """Return whether ``name`` is an own body, or begins like one and is plainly no firm's or person's."""
+    rest = _after_village("".join(_parts(name)), village)
+    is_other = has_legal_form(re.sub(_COLLECTIVE, "", rest)) or _OF_ANOTHER.search(rest)
+    return is_own_body(name, village) or (bool(_LIKE_A_BODY.search(rest)) and not is_other)
+
+
+def _parts(name: str) -> list[str]:
+    return [part for part in re.split("[()]", plain(name)) if part]
+
+
+def _after_village(name: str, village: str) -> str:
+    """Return what follows places and the village's name; a hyphen, which no form fits, without these."""
+    found = re.fullmatch(rf"{_ABOVE}{re.escape(_stem(village))}(?:村|社区|嘎查)?+(?P<rest>.*)", name)
+    return found["rest"] if found and "公司" not in (found["above"] or "") else "-"
+
+
+def _stem(village: str) -> str:
+    return re.sub("(?<=.)(?:村|社区|嘎查)$", "", plain(village))
+
+
+def lies_elsewhere(name: str, village: str, township: str, county: str) -> bool:
+    """Return whether ``name`` puts another township or county before the village's; "" is not known.
+
+    A 市 may be the city above the county, and so tells nothing.
+    """
+    above = _above(name, village)
+    if _TOWNSHIP.search(above):
+        own = _proper_name(township)
+        if own not in above:
+            return True
+        above = above.rpartition(own)[0] if own else ""
+    return bool(_COUNTY.search(above)) and _proper_name(county) not in above
+
+
+def lies_here(name: str, village: str, township: str, county: str) -> bool:
+    """Return whether the places before the village's name are its own: 小东山镇 is not shown to be 东山镇."""
+    above = _above(name, village)
+    town, shire = (re.escape(_proper_name(place)) for place in (township, county))
+    start, people = "(?:^|[省市县区旗州盟共党])", r"(?:\w*族(?:自治)?)?"
+    if town and _TOWNSHIP.search(above):
+        own = re.search(f"(?:{start}|{shire}){town}{people}(?:[镇乡]|街道|苏木)?(?:办事处)?$", above)
+        if own is None:
+            return False
+        above = above[: own.start() + 1]
+    is_in_county = not _COUNTY.search(above) or re.search(f"{start}{shire}(?:{people}[县旗区市]|$)", above)
+    return bool(is_in_county or not shire) and not lies_elsewhere(name, village, township, county)
+
+
+def _above(name: str, village: str) -> str:
+    stem = _stem(village)
+    named = next((part for part in _parts(name) if stem in part), "")
+    # A township may be called as the village is.
+    return named.rpartition(stem)[0]
+
+
+def _proper_name(place: str) -> str:
+    """Return what is left of a county's or township's name however it is shortened."""
+    name = re.sub("^..+[省市](?=..)", "", place)
+    return name[:2] if "族" in name else re.sub("(?<=..)(?:[县区旗市镇乡]|街道.*|苏木)$", "", name)
