@@ -81,6 +81,7 @@ _DATA_MODULES = {
     "scaffold/village_list.py",
     "messages/languages.py",
     "git/commit_text.py",
+    "history/corrections/changed_parties.py",
     "history/corrections/masked_corrections.py",
     "history/corrections/published_corrections.py",
     "model/site.py",

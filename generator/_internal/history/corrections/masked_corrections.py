@@ -18,7 +18,7 @@ from generator._internal.messages import _
 from generator._internal.privacy.detectors.named_facts import names_and_facts
 from generator._internal.system.lazy_regex import lazy_regex
 
-_MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开)+")
+MASK = lazy_regex("(?:[某*＊×Xx○〇□■]|不公开)+")
 _WORDS = lazy_regex("[\u3400-\u9fff·]+")
 
 
@@ -63,11 +63,11 @@ def _masked_words(changes: FileChanges) -> Iterator[str]:
     """Yield each Chinese text that was replaced by a mask; a single character with the one before it."""
     for table in changes.tables:
         for cell in (cell for row in table.difference.changed for cell in row.cells):
-            if not _MASK.search(cell.after):
+            if not MASK.search(cell.after):
                 continue
             matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
             for kind, start, end, new_start, new_end in matcher.get_opcodes():
-                is_masked = kind == "replace" and _MASK.search(cell.after, new_start, new_end)
+                is_masked = kind == "replace" and MASK.search(cell.after, new_start, new_end)
                 if is_masked and _WORDS.search(cell.before, start, end):
                     yield cell.before[max(0, min(start, end - 2)) : end]
 

@@ -17,6 +17,7 @@ from generator._internal.diff.text_table import ZERO, cell_number, is_number
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.formats.cells.numerals import ANY_FIGURE
 from generator._internal.formats.cells.units import amounts_in_words, money_factor
+from generator._internal.history.corrections.changed_parties import is_other_party
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.model.item import DisclosureItem, Field
 
@@ -131,11 +132,12 @@ def _manual_amount(table: TableChange) -> Decimal:
 
 
 def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
-    """Return the amount of a row that went to another entity, account or category."""
+    """Return the amount of a row that went to another entity, account, category or party."""
     fields, names, balances = table.schema.fields, table.difference.columns.names, table.entered.effects
     roles = {field.name: field.role for field in fields}
     moved = {roles.get(cell.column) for cell in row.cells} & {"entity", "account", "category"}
-    if not moved:
+    has_other_party = any(map(is_other_party, row.cells))
+    if not (moved or has_other_party):
         return ZERO
     after = dict(zip(names, row.after.cells, strict=True))
     before = after | {cell.column: cell.before for cell in row.cells}
@@ -143,7 +145,7 @@ def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
     old, new = (" ".join(cells[name] for name in keys) for cells in (before, after))
     is_gone = any(balance.is_gone and balance.series == old for balance in balances)
     is_new = any(balance.is_new and balance.series == new for balance in balances)
-    if is_gone and is_new and "category" not in moved:
+    if is_gone and is_new and "category" not in moved and not has_other_party:
         # The whole account has another name: its opening counts, once.
         return ZERO
     amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or _factors(fields)
@@ -178,7 +180,12 @@ def _head_amount(correction: Correction, table: TableChange) -> Decimal:
     item = correction.subject.item
     money = _factors(item.schema.fields) if item is not None else {}
     money |= {list_total_title(name): factor for name, factor in money.items()}
-    return _largest(list(_head_cells(table)), money)
+    cells = list(_head_cells(table))
+    # A fact that is gone is given as if it had come, so it is looked at apart.
+    gone = (CellChange(row.cells[0], row.cells[-1], "") for row in table.difference.removed)
+    if cells and any(map(is_other_party, (*cells, *gone))):
+        cells += [CellChange(row[0], "", row[-1]) for row in table.after.rows()]
+    return _largest(cells, money)
 
 
 def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
