@@ -312,3 +312,4 @@ def test_small_corrections_of_one_record_are_added_up(root: Path):
     (flag,) = api.flags(root)
 
     assert flag["flag"] == "repeated-correction" and "1,200.00" in flag["message"]
+    assert flag["amount"] == "1200.00"

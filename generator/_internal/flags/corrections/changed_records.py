@@ -114,6 +114,10 @@ class RepeatedCorrection(CorrectionFlag):
         """Return whether it is worth a question, alone or with the small corrections before it."""
         return super().raises(case) or self._small_total(case) >= self.least
 
+    def amount_of(self, case: CorrectionCase) -> Decimal:
+        """Return the sum of the small corrections where that is why it is asked about, else its own."""
+        return super().amount_of(case) if super().raises(case) else self._small_total(case)
+
     def said_beside(self, case: CorrectionCase) -> str:
         """Return the sum of the small corrections, where that is why it is asked about."""
         if super().raises(case):

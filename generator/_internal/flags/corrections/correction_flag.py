@@ -56,6 +56,10 @@ class CorrectionFlag(RedFlag):
             return amount >= self.least
         return bool(amount) or may_hide_money(correction)
 
+    def amount_of(self, case: CorrectionCase) -> Decimal:
+        """Return the money by which its flag is ranked."""
+        return abs(moved_money(case.correction))
+
     def said_beside(self, case: CorrectionCase) -> str:
         """Return what else its flag must say."""
         return ""
@@ -89,7 +93,8 @@ class CorrectionFlag(RedFlag):
         # A later change of the rows is a correction of its own, and does not open this one again.
         first, *others = (row._replace(digest="") for row in shown)
         rows = (first._replace(digest=_digest(case)), *others)
-        return Flag(self.name, books.village.slug, subject, correction.day, amount or None, message, rows)
+        ranked = self.amount_of(case) or None
+        return Flag(self.name, books.village.slug, subject, correction.day, ranked, message, rows)
 
 
 def _digest(case: CorrectionCase) -> str:
