@@ -226,3 +226,15 @@ def test_a_county_s_copy_of_the_first_release_s_template_still_links_home(correc
     (theme / "corrections.html.j2").write_text('<a href="{{ link(home) }}">首页</a>', "utf-8")
 
     assert corrections.content("corrections/") == '<a href="../../liuhe/">首页</a>'
+
+
+def test_an_inserted_row_is_not_shown_as_a_change_of_the_renumbered_one_below(tmp_path: Path):
+    village = Corrections(tmp_path)
+    broom = "3,购扫把,村集体,银行,办公费,,35.00,965.00"
+    village.put(ROWS[0], broom, ROWS[1].replace("620.00", "585.00"))
+    village.records.commit("2026-10-16")
+
+    for url in ("corrections/", "finance/2026-09/"):
+        text = words(village.content(url))
+        assert "新增 1 行；支出 +35.00 元" in text and "序号重编了：002 → 003" in text
+        assert "办公用品 → 购扫把" not in text

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
-from generator._internal.diff.diff_phrases import column_lines, refusal_text, row_label
+from generator._internal.diff.diff_phrases import column_lines, refusal_text, renumbered_lines, row_label
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.table_diff import CellChange, RowAt
@@ -58,8 +58,12 @@ def _file_view(file: FileDiff) -> _FileView:
 def _table_view(file: FileDiff, table: TableChange) -> _TableView:
     """Return the manually changed rows, leaving out columns that are empty in all of them."""
     manual, names = table.entered, table.difference.columns.names
-    lines = (*table_summary(table, file.followed_by), *column_lines(table.difference.columns))
-    if not manual or file.kind != FileChangeKind.CHANGED:
+    lines = (
+        *table_summary(table, file.followed_by),
+        *column_lines(table.difference.columns),
+        *renumbered_lines(manual.renumbered),
+    )
+    if not (manual.added or manual.removed or manual.changed) or file.kind != FileChangeKind.CHANGED:
         return _TableView(table.part, lines)
     rows: list[tuple[RowAt, str, Sequence[CellChange]]] = [(row, "gone", ()) for row in manual.removed]
     rows += [(change.after, "changed", change.cells) for change in manual.changed]

@@ -76,6 +76,7 @@ def _table(table: TableChange) -> dict[str, object]:
             for e in manual.effects
         ],
         "followed": manual.followed,
+        "renumbered": [{"column": c.column, "before": c.before, "after": c.after} for c in manual.renumbered],
     }
 
 

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, SnapshotDiff
-from generator._internal.diff.diff_phrases import column_lines, filled_cells, refusal_text, row_label
+from generator._internal.diff.diff_phrases import (
+    column_lines,
+    filled_cells,
+    refusal_text,
+    renumbered_lines,
+    row_label,
+)
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.messages import _
@@ -53,9 +59,9 @@ def _file(file: FileDiff) -> Iterator[str]:
 
 def _rows(table: TableChange) -> Iterator[str]:
     difference, manual = table.difference, table.entered
-    for line in column_lines(difference.columns):
+    for line in (*column_lines(difference.columns), *renumbered_lines(manual.renumbered)):
         yield f"- {quoted(line)}"
-    if not manual:
+    if not (manual.added or manual.removed or manual.changed):
         return
     yield ""
     head = (_("行"), _("列"), _("原来"), _("现在"))

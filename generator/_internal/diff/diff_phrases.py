@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.diff.balance_changes import BalanceChange
 from generator._internal.diff.manual_changes import AmountChange
 from generator._internal.diff.match_columns import ColumnMatch
+from generator._internal.diff.running_numbers import step_between
 from generator._internal.diff.table_diff import CellChange, RowAt, TableDiff
 from generator._internal.diff.text_table import CompareProblem
 from generator._internal.messages import _, ngettext, translate_again, translate_term
 from generator._internal.model.item import TableSchema
 
 _MONEY = "元"
+_MOST_RUNS = 8
 
 
 def signed(value: Decimal, unit: str) -> str:
@@ -63,6 +65,30 @@ def column_lines(columns: ColumnMatch) -> Iterator[str]:
         yield _("少了一列「{column}」").format(column=name)
     for old, new in columns.renamed:
         yield _("列「{old}」改名为「{new}」").format(old=old, new=new)
+
+
+def renumbered_lines(cells: Iterable[CellChange]) -> Iterator[str]:
+    """Yield one line for each renumbered column: 序号重编了：002～004 → 003～005."""
+    columns: dict[str, list[list[CellChange]]] = {}
+    for cell in cells:
+        runs = columns.setdefault(cell.column, [])
+        last = runs[-1][-1] if runs else None
+        if last and step_between(last.before, cell.before) == step_between(last.after, cell.after) == 1:
+            runs[-1].append(cell)
+        else:
+            runs.append([cell])
+    for column, runs in columns.items():
+        listed = _("，").join(map(_run_text, runs[:_MOST_RUNS]))
+        if len(runs) > _MOST_RUNS:
+            listed = _("{rows}等 {count} 处").format(rows=listed, count=len(runs))
+        yield _("{column}重编了：{numbers}").format(column=translate_term(column), numbers=listed)
+
+
+def _run_text(run: Sequence[CellChange]) -> str:
+    first, last = run[0], run[-1]
+    if first is last:
+        return f"{first.before} → {first.after}"
+    return f"{first.before}～{last.before} → {first.after}～{last.after}"
 
 
 def counts_text(added: int, removed: int, changed: int) -> str:

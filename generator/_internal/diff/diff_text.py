@@ -13,6 +13,7 @@ from generator._internal.diff.diff_phrases import (
     filled_cells,
     moves_text,
     refusal_text,
+    renumbered_lines,
     row_label,
 )
 from generator._internal.diff.file_diff import TableChange
@@ -65,7 +66,7 @@ def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
     parts = [part for part in (counts, moves_text(manual.moves)) if part]
     if parts:
         yield _("；").join(parts)
-    elif manual.effects:
+    elif manual.effects and not manual:
         yield _("没有直接改动，只是随前面的期间变动")
     for balance in manual.effects:
         yield effect_text(balance, followed_by if manual else 0)
@@ -77,6 +78,7 @@ def diff_row_lines(table: TableChange) -> Iterator[str]:
     """Yield every manually changed row, in order of line."""
     difference, manual = table.difference, table.entered
     yield from column_lines(difference.columns)
+    yield from renumbered_lines(manual.renumbered)
     lines: list[tuple[int, int, str]] = []
     for row in manual.removed:
         label = row_label(row, difference, table.schema)

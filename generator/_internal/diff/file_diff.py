@@ -9,6 +9,7 @@ from decimal import Decimal
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.diff.balance_changes import BalanceChange
 from generator._internal.diff.manual_changes import ManualChanges, find_manual_changes
+from generator._internal.diff.running_numbers import has_running_number
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import (
     EMPTY,
@@ -90,11 +91,11 @@ def compare_read(
     changes = []
     for part, schema in _schemas(old, new, subject).items():
         earlier, later = old.get(part, EMPTY), new.get(part, EMPTY)
-        difference = compare_tables(earlier, later, schema)
+        item = subject.item if not part else None
+        difference = compare_tables(earlier, later, schema, is_running=has_running_number(schema, item))
         if isinstance(difference, CompareProblem):
             return FileChanges(refusal=difference)
         if difference:
-            item = subject.item if not part else None
             entered = find_manual_changes(difference, earlier, later, schema, item)
             changes.append(TableChange(part, schema, difference, entered, later))
     return FileChanges(tuple(changes))

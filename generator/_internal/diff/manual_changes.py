@@ -13,6 +13,7 @@ from generator._internal.diff.balance_changes import (
     effects_of,
     summarise_balances,
 )
+from generator._internal.diff.running_numbers import step_between
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, TableDiff
 from generator._internal.diff.text_table import ZERO, TextTable, cell_number
 from generator._internal.formats.cells.units import money_factor
@@ -36,6 +37,8 @@ class ManualChanges:
     """The rows and cells that a person changed, and their effect on amounts and balances.
 
     ``followed`` counts the derived cells that are left out; ``effects`` summarises them by series.
+    ``renumbered`` are the running numbers that changed, and the vouchers that moved with them; ``changed``
+    leaves them out.
     """
 
     added: tuple[RowAt, ...]
@@ -44,9 +47,10 @@ class ManualChanges:
     moves: tuple[AmountChange, ...] = ()
     effects: tuple[BalanceChange, ...] = ()
     followed: int = 0
+    renumbered: tuple[CellChange, ...] = ()
 
     def __bool__(self) -> bool:
-        return bool(self.added or self.removed or self.changed)
+        return bool(self.added or self.removed or self.changed or self.renumbered)
 
 
 def find_manual_changes(
@@ -57,7 +61,7 @@ def find_manual_changes(
     item: DisclosureItem | None,
 ) -> ManualChanges:
     """Return the manual part of ``difference``; the checks of ``item`` say which cells are derived."""
-    manual = ManualChanges(difference.added, difference.removed, difference.changed)
+    manual = _without_new_numbers(difference, schema)
     if item is not None and item.check_names and schema is item.schema:
         old = summarise_balances(before, difference.columns.before, item)
         new = summarise_balances(after, difference.columns.after, item)
@@ -103,6 +107,21 @@ def largest_of(found: ManualChanges, difference: TableDiff, schema: TableSchema)
 
 def _line(row: RowAt | RowChange) -> int:
     return row.line if isinstance(row, RowAt) else row.after.line
+
+
+def _without_new_numbers(difference: TableDiff, schema: TableSchema) -> ManualChanges:
+    """Set apart each new running number, and a voucher that moved just as far."""
+    changed: list[RowChange] = []
+    renumbered: list[CellChange] = []
+    for row in difference.changed:
+        numbers = [cell for cell in row.cells if cell.column in difference.key]
+        if numbers and (step := step_between(numbers[0].before, numbers[0].after)):
+            vouchers = (cell for cell in row.cells if cell.column == schema.name_of("voucher"))
+            numbers += [cell for cell in vouchers if step_between(cell.before, cell.after) == step]
+        renumbered += numbers
+        if cells := tuple(cell for cell in row.cells if cell not in numbers):
+            changed.append(RowChange(row.before, row.after, cells))
+    return ManualChanges(difference.added, difference.removed, tuple(changed), renumbered=tuple(renumbered))
 
 
 def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChanges:

@@ -115,6 +115,7 @@ def redact_manual_changes(entered: ManualChanges, names: Sequence[str]) -> Manua
         added=tuple(_row(row, names) for row in entered.added),
         removed=tuple(_row(row, names) for row in entered.removed),
         changed=tuple(_change(change, names) for change in entered.changed),
+        renumbered=tuple(map(_cell, entered.renumbered)),
     )
 
 
@@ -135,8 +136,9 @@ def _cells(cells: Row, names: Sequence[str]) -> Row:
 
 def _change(change: RowChange, names: Sequence[str]) -> RowChange:
     change = _change_without_names(change, names)
-    cells = tuple(
-        CellChange(c.column, redact_text(c.before, c.column), redact_text(c.after, c.column))
-        for c in change.cells
-    )
-    return RowChange(_row(change.before, names), _row(change.after, names), cells)
+    return RowChange(_row(change.before, names), _row(change.after, names), tuple(map(_cell, change.cells)))
+
+
+def _cell(cell: CellChange) -> CellChange:
+    name = cell.column
+    return CellChange(name, redact_text(cell.before, name), redact_text(cell.after, name))

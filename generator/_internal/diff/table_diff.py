@@ -1,4 +1,4 @@
-"""Compares two versions of a table, matching rows by key or else by content, never by guessing."""
+"""Compares two versions of a table, matching rows by key or by content."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from itertools import compress
 from operator import lt, ne
 
 from generator._internal.diff.match_columns import ColumnMatch, match_columns
+from generator._internal.diff.renumbered_rows import pair_rows
 from generator._internal.diff.text_table import (
     CompareProblem,
     RawRow,
@@ -74,13 +75,19 @@ class TableDiff:
 
 
 def compare_tables(
-    before: TextTable, after: TextTable, schema: TableSchema, *, key: Sequence[str] | None = None
+    before: TextTable,
+    after: TextTable,
+    schema: TableSchema,
+    *,
+    key: Sequence[str] | None = None,
+    is_running: bool = False,
 ) -> TableDiff | CompareProblem:
     """Return the diff from ``before`` to ``after``.
 
     8 equals 8.00 in a numeric column; quoting and the order of rows and columns do not matter. Rows are
     matched by ``key``, else by the schema's primary key, else by their whole content. Duplicate columns and
-    keys are refused, since matching them would be a guess.
+    keys are refused, since matching them would be a guess. A primary key that ``is_running`` only counts
+    the rows: they are followed by what they say, and a new number is a changed cell.
     """
     columns = match_columns(before.columns, after.columns, schema)
     if isinstance(columns, CompareProblem):
@@ -92,7 +99,7 @@ def compare_tables(
     if missing := [name for name in wanted if name not in columns.common]:
         reason = _("少了主键列「{column}」，不能确定哪一行对应哪一行")
         return CompareProblem(reason.format(column=missing[0]), 1, missing[0])
-    return matcher.by_key(wanted) if wanted else matcher.by_content()
+    return matcher.by_key(wanted, is_running=is_running) if wanted else matcher.by_content()
 
 
 class _Matcher:
@@ -103,6 +110,7 @@ class _Matcher:
     ) -> None:
         self._tables = (before, after)
         self._columns = columns
+        self._schema = schema
         self._positions = columns.positions
         numeric = {field.name for field in schema.fields if field.is_numeric}
         self._numeric = tuple(name in numeric for name in columns.common)
@@ -114,7 +122,7 @@ class _Matcher:
             before_cells = _select_columns(before, columns.before_positions)
             self._raw_rows = (before_cells, _select_columns(after, columns.after_positions))
 
-    def by_key(self, key: tuple[str, ...]) -> TableDiff | CompareProblem:
+    def by_key(self, key: tuple[str, ...], *, is_running: bool) -> TableDiff | CompareProblem:
         old, new = self._raw_rows
         if old == new:
             return TableDiff(self._columns, key, unchanged=len(new))
@@ -128,10 +136,15 @@ class _Matcher:
         for side, keys in ((0, old_keys), (1, new_keys)):
             if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
-        unmatched = {old_keys[position]: position for position in old_only}
+        if is_running and old_only and new_only:
+            pairs = self._followed(old_only, new_only, new_keys)
+        else:
+            formers = {old_keys[position]: position for position in old_only}
+            pairs = {at: formers[new_keys[at]] for at in new_only if new_keys[at] in formers}
+        kept = set(pairs.values())
         added, changed = [], []
         for position in new_only:
-            former = unmatched.pop(new_keys[position], None)
+            former = pairs.get(position)
             if former is None:
                 added.append(self._row(1, position))
             elif cells := self._cell_changes(former, position):
@@ -141,11 +154,19 @@ class _Matcher:
             columns=self._columns,
             key=key,
             added=tuple(added),
-            removed=tuple(self._row(0, position) for position in unmatched.values()),
+            removed=tuple(self._row(0, position) for position in old_only if position not in kept),
             changed=tuple(changed),
             unchanged=len(new) - len(added) - len(changed),
             is_reordered=is_moved,
         )
+
+    def _followed(self, old: list[int], new: list[int], keys: Sequence[str | Row]) -> dict[int, int]:
+        """Return the old index of each of the ``new`` rows that is one of the ``old`` ones."""
+        before, after = (
+            {at: self._normalised(side, at) for at in own} for side, own in enumerate((old, new))
+        )
+        numbers = [key if isinstance(key, str) else key[0] for key in keys]
+        return pair_rows(before, after, self._columns.common, self._schema, numbers)
 
     def _differing_rows(self) -> tuple[list[int], list[int]]:
         """Return the indexes of the old and the new rows that may have no identical row in the other."""

@@ -179,6 +179,8 @@ def _cells_of(correction: Correction) -> Iterator[_Change]:
         for change in edits.changed:
             for cell in change.cells:
                 yield table.part, change.after.line, _("改动"), cell.column, cell.before, cell.after
+        for cell in edits.renumbered:
+            yield table.part, None, _("改动"), cell.column, cell.before, cell.after
         for new in edits.added:
             for name, text in zip(names, new.cells, strict=True):
                 yield table.part, new.line, _("新增"), name, "", text

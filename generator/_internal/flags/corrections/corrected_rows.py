@@ -13,7 +13,7 @@ from generator._internal.diff.redaction import redact_text, without_names
 from generator._internal.diff.table_diff import RowAt
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
-from generator._internal.flags.corrections.renumbered_rows import found_again, not_rewritten
+from generator._internal.flags.corrections.later_rows import found_again, not_rewritten
 from generator._internal.flags.flagged_rows import flagged_row, quoted
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.history.corrections.masked_corrections import without_named_facts

@@ -7,7 +7,6 @@ from datetime import date
 from typing import NamedTuple
 
 from generator._internal.checks.calendar.obligations import Obligation
-from generator._internal.flags.corrections.renumbered_rows import without_renumbering
 from generator._internal.history.corrections.correction_kinds import Correction
 
 
@@ -32,12 +31,11 @@ def correction_cases(
         return
     owed = {one.resource.path: one for one in obligations if one.resource is not None}
     postings = {(o.item.name, o.period, o.resource.slug): o.first_posting for o in obligations if o.resource}
-    matched = [without_renumbering(one) for one in corrections]
     waiting: dict[str, list[Correction]] = {}
-    for one in reversed(matched):
+    for one in reversed(corrections):
         waiting.setdefault(one.path, []).append(one)
     for correction in corrections:
-        own = waiting[correction.path].pop()
+        waiting[correction.path].pop()
         posting = following = None
         if (obligation := owed.get(correction.path)) and obligation.resource:
             posting = obligation.first_posting
@@ -45,7 +43,7 @@ def correction_cases(
                 (obligation.item.name, obligation.period.following, obligation.resource.slug)
             )
         yield CorrectionCase(
-            own,
+            correction,
             posting.posted_from if posting else None,
             posting.posted_to if posting else None,
             following.posted_from if following else None,

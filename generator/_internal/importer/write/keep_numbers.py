@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count
 
-from generator._internal.checks.arithmetic.derived_amounts import series_columns
 from generator._internal.checks.row_rules import Continuous
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.running_numbers import is_cited
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import path_of
@@ -59,7 +59,7 @@ def _are_numbers(cells: Sequence[str]) -> bool:
 
 def _is_row_counter(item: DisclosureItem, key: Field, numbers: Sequence[str]) -> bool:
     """Return whether a sheet's numbers merely count its rows, and mean nothing outside it."""
-    if key.name in series_columns(item) or (item.things is not None and item.things.key == key.name):
+    if is_cited(item, key.name):
         return False
     # A book that is numbered through the year, such as that of the seal, does not begin at 1.
     rules = item.rules(Continuous)

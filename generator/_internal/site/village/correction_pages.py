@@ -18,6 +18,7 @@ from generator._internal.diff.diff_phrases import (
     effect_text,
     moves_text,
     refusal_text,
+    renumbered_lines,
     row_label,
 )
 from generator._internal.diff.file_diff import LIST_DIGEST, TableChange
@@ -245,9 +246,9 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
         summary = _("；").join(phrase for phrase in (counts, moves_text(edits.moves)) if phrase)
         if summary:
             yield f"{table.part} {summary}".strip()
-        elif edits.effects:
+        elif edits.effects and not edits:
             yield _("没有直接改动，余额变了")
-        for line in column_lines(table.difference.columns):
+        for line in (*column_lines(table.difference.columns), *renumbered_lines(edits.renumbered)):
             yield redact_text(line, "", office_phones)
         for balance_change in edits.effects:
             yield effect_text(balance_change, correction.followed_by if edits else 0)

@@ -1,0 +1,50 @@
+"""Tells a number that only counts a table's rows from one that names a thing."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from generator._internal.checks.arithmetic.derived_amounts import series_columns
+from generator._internal.formats.cells.header_names import SERIAL
+from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+
+_NUMBER = lazy_regex(r"(.{0,20}?)([0-9]{1,9})([^0-9]{0,2})")
+
+
+class RunningNumber(NamedTuple):
+    """A number such as 记-007号: its ``value``, and the text ``before`` and ``after`` it."""
+
+    before: str
+    value: int
+    after: str
+
+    def plus(self, step: int) -> RunningNumber:
+        """Return the number that is ``step`` further on."""
+        return RunningNumber(self.before, self.value + step, self.after)
+
+
+def read_running_number(text: str) -> RunningNumber | None:
+    """Return the number in a cell; None if it has none at its end."""
+    found = _NUMBER.fullmatch(text)
+    return RunningNumber(found[1], int(found[2]), found[3]) if found else None
+
+
+def step_between(first: str, second: str) -> int | None:
+    """Return how far ``second`` comes after ``first``; None unless they are numbers of one series."""
+    one, other = read_running_number(first), read_running_number(second)
+    if one is None or other is None:
+        return None
+    step = other.value - one.value
+    return step if one.plus(step) == other else None
+
+
+def is_cited(item: DisclosureItem, column: str) -> bool:
+    """Return whether other tables or periods know a row by ``column``."""
+    return column in series_columns(item) or (item.things is not None and item.things.key == column)
+
+
+def has_running_number(schema: TableSchema, item: DisclosureItem | None) -> bool:
+    """Return whether the table's key only counts its rows."""
+    key = schema.primary_key
+    return len(key) == 1 and key[0] in SERIAL and not (item is not None and is_cited(item, key[0]))

@@ -1,0 +1,61 @@
+"""Finds what became of the rows of a correction: rewritten at once, or edited later."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+
+from generator._internal.diff.file_diff import TableChange
+from generator._internal.diff.table_diff import RowAt
+from generator._internal.diff.text_table import normalise_number
+from generator._internal.model.table import Table
+
+
+def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Iterator[int]:
+    """Yield the index that each of ``rows`` has ``now``: by all it says, its key, or its day and its lead.
+
+    Rows that are alike are told apart by their order. If one of them is gone, none is taken for another.
+    """
+    columns, schema = change.difference.columns, now.schema
+    fields = {one.name: one for one in schema.fields if one.name in columns.after and one.name in now.texts}
+    key = [name for name in change.difference.key if name in fields]
+    serial = key if len(key) == 1 and all(map(str.isdecimal, now.texts[key[0]])) else []
+    said = [
+        n for n, one in fields.items() if n not in serial and not one.is_derived and one.role != "voucher"
+    ]
+    about = [name for name in map(schema.name_of, ("date", "lead")) if name and name in fields]
+    then = dict(zip(columns.after, zip(*change.after.rows(), strict=True), strict=False))
+
+    def alike(texts: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[Hashable, list[int]]:
+        groups: dict[Hashable, list[int]] = {}
+        cells = (map(normalise_number if fields[n].is_numeric else str.strip, texts[n]) for n in names)
+        for index, values in enumerate(zip(*cells, strict=True)):
+            groups.setdefault(values, []).append(index)
+        return groups
+
+    found: dict[int, int] = {}
+    for names in filter(None, (said, [] if serial else key, about)):
+        if not then or all(row.line in found for row in rows):
+            break
+        later, taken = alike(now.texts, names), set(found.values())
+        for values, earlier in alike(then, names).items():
+            lines = [line for at in earlier if (line := change.after.lines[at]) not in found]
+            same = [at for at in later.get(values, ()) if at not in taken]
+            if len(same) == len(lines) or (names is said and len(same) > len(lines)):
+                found.update(zip(lines, same, strict=False))
+    return (found[row.line] for row in rows if row.line in found)
+
+
+def not_rewritten(change: TableChange) -> list[RowAt]:
+    """Return the removed rows, less those for which a row with the same day and lead was added."""
+    names = change.difference.columns.names
+    about = [names.index(name) for name in map(change.schema.name_of, ("date", "lead")) if name in names]
+    if change.schema.name_of("lead") not in names:
+        return list(change.entered.removed)
+    added = Counter(tuple(row.cells[at] for at in about) for row in change.entered.added)
+    gone = []
+    for row in change.entered.removed:
+        added[name := tuple(row.cells[at] for at in about)] -= 1
+        if added[name] < 0:
+            gone.append(row)
+    return gone
