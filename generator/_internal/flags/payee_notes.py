@@ -10,7 +10,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import flagged_entries
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.payments.advances import advances_of
+from generator._internal.flags.payments.advances import counted_returns
 from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee, spelling_note
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import title_of_rows
@@ -53,8 +53,11 @@ def with_others_returns(flag: Flag, books: Books) -> Flag:
 
 
 def _loose_returns(books: Books) -> list[LedgerEntry]:
-    taken = {back for one in books.once(advances_of) for back in one.returns} | books.once(linked_entries)
-    return [one for one in books.incomes if "还" in one.summary and one not in taken]
+    taken = books.once(counted_returns)
+    linked = books.once(linked_entries)
+    return [
+        one for one in books.incomes if "还" in one.summary and one.row not in taken and one not in linked
+    ]
 
 
 def _with(flag: Flag, sentence: str, entries: list[LedgerEntry]) -> Flag:

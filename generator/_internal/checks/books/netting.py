@@ -45,6 +45,8 @@ _RETURNED = accomplished("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
     "红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|调[整账减]|[多错误][记付收发账交缴]|记[账错重]|重复|支付|金额|凭证"
 )
+# 返还 is also said of money that is passed on to groups and households.
+_PAID_BACK = lazy_regex("^(?:支?付)?返[还回](?!.*(?:[农各到]户|村民|[各到小]组|补[偿助贴]|分[成红]))")
 _REFUND_NOTE = lazy_regex("(?:此款)?[系属为]?退[回还]")
 # How many earlier entries a reversal may reach, and how many of those that resemble it are weighed.
 _REACH, _MOST_WEIGHED = 1000, 50
@@ -103,6 +105,8 @@ def _as_undoing(entry: LedgerEntry) -> LedgerEntry | None:
         return None if DEPOSIT.search(words) else replace(entry, summary=f"退回{words}")
     if entry.amount < 0 or _says_undone(entry.summary):
         return entry
+    if not entry.is_income and _PAID_BACK.match(entry.summary):
+        return _as_undoing(replace(entry, summary=_PAID_BACK.sub("退还", entry.summary)))
     if entry.remark and _REFUND_NOTE.match(entry.remark) and _says_undone(entry.remark):
         return replace(entry, summary=entry.remark, remark=entry.summary)
     return None

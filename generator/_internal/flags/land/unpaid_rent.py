@@ -15,6 +15,7 @@ from generator._internal.checks.books.wording import are_apart
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
+from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.land.lowered_rent import lowered_rents
 from generator._internal.flags.land.rent_debts import (
@@ -51,6 +52,7 @@ from generator._internal.flags.land.rent_payments import (
     uncounted_payments,
     why_unknown,
 )
+from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -77,6 +79,7 @@ class UnpaidRent(RedFlag):
         "该交的那一年或以后的会议减免的，不会过期。"
         "「欠收」空着的，按「本年应收」减「已收」算；算不出来、又有租金该收的，列为没有比对。"
         "账上写着别的合同号、或者别的欠款人的钱，不算交了这一笔。"
+        "那一期起表里没有算、而对方相同、写着欠款人或者金额相同的收入，不减去，在疑点里列出。"
         "已经算作以后一年「已收」的钱，不再算作补交。补交的钱写的人或标的和表里不全一样的，列为没有比对。"
         "会议只缓交、减免一半或几成的，和减免几个月的，按该收的租金折成钱数；把租金减为一个总数的，差额算作减免。"
         "会议议了这笔租金、而没有读到缓交或减免的，照表里的数问，并附上原话。"
@@ -217,25 +220,31 @@ class UnpaidRent(RedFlag):
             message += _("{entries}补交的钱看不出是哪一笔的，算给了{rows}；欠着的也可能是那里的。").format(
                 entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
-        if paid := dict.fromkeys(e for one in own for e in uncounted_payments(books, one) if e not in rivals):
+        paid = dict.fromkeys(e for one in own for e in uncounted_payments(books, one) if e not in rivals)
+        shown = reporting_day(debt.row.resource, books.as_of)
+        is_searched = is_inferred and not (paid or is_joint or rivals)
+        later = [e for e in books.incomes if is_searched and e.day > shown and debt.is_cited_in(e.summary)]
+        counted = (one for one in books.once(linked_entries) if one.day <= shown)
+        like = said_of_like_entries(
+            books,
+            (Sought([one.party], [one.amount], one.row.resource.period.start) for one in own),
+            (one.row for one in (*paid, *rivals, *later, *counted)),
+        )
+        if paid:
             message += _("账上另有 {amount} 元可能是交的这笔租金，表里没有算，这里也没有减去。").format(
                 amount=money(sum((one.amount for one in paid), ZERO))
             )
-        elif is_inferred and not (is_joint or rivals):
-            shown = reporting_day(debt.row.resource, books.as_of)
-            later = [one.row for one in books.incomes if one.day > shown and debt.is_cited_in(one.summary)]
-            message += (
-                _("制表以后的账上，{rows}写着这份合同或欠款人，但看不出交清了这一笔。").format(
-                    rows=title_of_rows(later)
-                )
-                if later
-                else _("制表以后的账上，也没有找到这笔钱。")
+        elif later:
+            message += _("制表以后的账上，{rows}写着这份合同或欠款人，但看不出交清了这一笔。").format(
+                rows=title_of_rows([one.row for one in later])
             )
+        elif is_searched and not like:
+            message += _("制表以后的账上，也没有找到这笔钱。")
         return self.flag(
             [*(one.row for same in matters for one in same), *others, *(one.row for one in (*paid, *rivals))],
             total_owed(own) - allowed,
-            message,
-            day=debt.due if debt.is_stated else reporting_day(debt.row.resource, books.as_of),
+            message + like,
+            day=debt.due if debt.is_stated else shown,
             subject=_subject(debt),
             is_likely=is_inferred or is_unread or is_old or is_joint or bool(rivals or aside),
             is_dated=debt.is_stated,

@@ -12,6 +12,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
+from generator._internal.flags.like_entries import said_of_like_entries, sought_for_debt
 from generator._internal.flags.officers.mentions import (
     Mention,
     is_voted,
@@ -20,7 +21,7 @@ from generator._internal.flags.officers.mentions import (
     sum_by_table,
     within_names,
 )
-from generator._internal.flags.payments.advances import advances_of
+from generator._internal.flags.payments.advances import advances_of, counted_returns, sought_for
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.payments.loan_words import names_nobody
 from generator._internal.flags.payments.paid_back import OWED_TO_US
@@ -54,6 +55,7 @@ class OfficerDebtor(RedFlag):
         "还清后 7 天内又借给同一个人、钱数不少于一半的，当作同一笔，从头一次算起。"
         "此后的账不全的，也是这么大的才问。欠款只看最近一期的表，本期新欠、不久到约定日的小额欠款不算。"
         "预支算还没有还的部分，过期才还清的算全数，并写明是哪天结清的。几种表里都有的，分别写出，金额取最大的一项。"
+        "此后对方相同、写着欠款人或者金额相同的其余收入，不减去，在疑点里列出。"
     )
     why = N_("干部自己借村里的钱，批的人和用的人是同一个。")
     innocent = N_("同名的另一个人；为村里办事预支，不久就报了账。")
@@ -85,6 +87,11 @@ class OfficerDebtor(RedFlag):
                 rows += (row for one in own for row in one.further_rows)
                 message += "".join(one.said_if_late(self.days) for one in own[:_MOST_TOLD])
                 message += next(filter(None, (one.caveat for one in own)), "")
+                sought = (
+                    sought_for(books, advances[row]) if row in advances else sought_for_debt(row, amount)
+                    for _mention, row, amount in debts
+                )
+                message += said_of_like_entries(books, sought, books.once(counted_returns) if own else ())
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
         yield from within_names(self, books, within, self.least)
 

@@ -9,21 +9,24 @@ from decimal import Decimal
 from itertools import islice
 from typing import NamedTuple
 
+from generator._internal.checks.books.named_party import payees_named
 from generator._internal.checks.books.negation import accomplished
 from generator._internal.checks.books.netting import REFUND
 from generator._internal.checks.books.other_money import side_money
 from generator._internal.checks.books.parties import parties_of
-from generator._internal.checks.books.phrases.entry_parts import interest_in
+from generator._internal.checks.books.phrases.entry_parts import adds_interest, interest_in
 from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import LOAN
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, party_of, plain
+from generator._internal.checks.books.wording import are_alike, are_apart, pairs_of, party_of, plain
+from generator._internal.flags.like_entries import Sought
 from generator._internal.flags.payments.likeness import NEIGHBOURS, names_payee, same_payee
 from generator._internal.flags.payments.loan_words import (
     ADVANCE,
     RETURN,
+    borrower_words,
     is_lent,
     is_noted,
     own_words,
@@ -43,6 +46,7 @@ _FORMER_YEARS = lazy_regex("[往历]年|以前年度")
 _IN_FULL = accomplished("[余尾]款|[结剩多]余|结[清算]|核销|报[销账]")
 # Money on account goes either way, so the word alone does not say who owes.
 ON_ACCOUNT = "往来款"
+_PRINCIPAL = lazy_regex("本[金息]")
 _FIRM = lazy_regex("(?:[场厂店队]|公司|合作社)$")
 # How many of the latest advances a return is compared with.
 _RECENT = 4 * NEIGHBOURS
@@ -140,13 +144,36 @@ def advances_of(books: Books) -> Sequence[Advance]:
             earlier = next((one for one in found[: -_RECENT - 1 : -1] if _renews(books, entry, one)), None)
             renews = [*earlier.renews[:1], *earlier.renews[1:][-NEIGHBOURS:], earlier] if earlier else ()
             found.append(Advance(entry, entry.amount, max(days, default=entry.day), renews=renews))
-        elif is_on_account or (found and RETURN.search(f"{plain(entry.summary)}/{entry.remark}")):
+        elif is_on_account or (found and (_says_return(entry) or _is_principal(entry))):
             back = replace(entry, amount=entry.amount - paid) if (paid := interest_in(entry)) else entry
             fits = _returned(books, back, found[-_RECENT:])
+            if not (is_on_account or _says_return(entry)):
+                # Principal from anybody but the borrower may be what the village borrows.
+                fits = [(fit, one) for fit, one in fits if fit.party > 0 or fit.is_same]
             _settle(back, fits, found[-_RECENT:])
             if is_on_account and entry.is_income and not fits:
                 held[entry] = entry.amount
     return found
+
+
+def _says_return(entry: LedgerEntry) -> bool:
+    return bool(RETURN.search(f"{plain(entry.summary)}/{entry.remark}"))
+
+
+def _is_principal(entry: LedgerEntry) -> bool:
+    return entry.is_income and bool(_PRINCIPAL.search(entry.summary + entry.remark) or adds_interest(entry))
+
+
+def counted_returns(books: Books) -> set[Row]:
+    """Return the rows that were taken off any advance; ask through ``books.once``."""
+    return {back.row for one in books.once(advances_of) for back in one.returns}
+
+
+def sought_for(books: Books, advance: Advance) -> Sought:
+    """Return what may have come back of an advance. Without a payee, any part of its words may be a name."""
+    entry, payee = advance.entry, parties_of(books, advance.entry).payee
+    names = payees_named(payee) or pairs_of(borrower_words(own_words(entry.summary)))
+    return Sought(names, (entry.booked, advance.left), entry.day)
 
 
 def repaid_advances(books: Books) -> dict[LedgerEntry, date]:

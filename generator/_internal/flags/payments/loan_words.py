@@ -32,6 +32,19 @@ _NOTED = lazy_regex(
     "(?:(?:此款)?[系属为]?(?:个人|临时)?[续再又]?借|[^,;。]*(?:[暂续出]借|借[支给]|预支))"
 )
 _AWAITED = lazy_regex(r"待\w{0,4}(?:归还|收回|扣回)")
+_TIME = r"[年月季][底末内]|[秋麦收]后|开春|[明次]年|下个?[月周]|到期|[\d一二两三四五六十半]+个?[月日天号年周]"
+# A clause that is nothing but a term for giving back, and any words that promise it.
+_TERM = lazy_regex(
+    f"(?:^|[,;(])(?:此款|本人)?(?:约定|承诺|答应|说好)?[于在]?(?:{_TIME})+[以之]?[前后内]?再?(?:全部|一次性?)?"
+    "(?:[归偿]还|还[款回]?)给?(?:村[里上委]?|村?集体)?(?=$|[,;。)])"
+)
+_TO_COME_BACK = lazy_regex(
+    f"(?:{_TIME}|[后就再]|承诺|约定|答应)[^,;已]{{0,4}}?(?:[归偿退]还|[退收扣]回|还(?=$|[,;。)给回款清钱村集]))"
+    "|[需须应要]归还|还给?(?:村里|村?集体)"
+)
+_MONEY = lazy_regex("(?:款|钱|资金|现金)$")
+# Here the village may be the one who owes, or a thing may be what goes back.
+_FOR_GOODS = lazy_regex("[货欠尾余贷]款|工程|材料|押金|保证金|租|^[付支]*[购买]")
 # Either side may have signed for a debt; money that is only drawn, for nothing named, is the payee's.
 SIGNED_FOR = lazy_regex("[借欠][条据]")
 _DRAWN = lazy_regex("[支领取拿用](?:款|钱|现金?)$")
@@ -67,6 +80,7 @@ _WORKS = lazy_regex("验收|[竣完]工|(?:工程|进度|施工)[款费]")
 _ACCOUNTED = lazy_regex(f"已\\w{{0,6}}?(?:{_ACCOUNT}|结[算清]|多退少补)")
 _LENDING = lazy_regex(
     "预[支借领付拨]|[暂出挪续再又转拆]?借[支给出用予]?|暂[付支领]|周转金?|往来款|备用[金款]|[归偿退]?还|[退收交缴转]?回|[退冲]|核销|结[算清余]|报[销账]|剩余"
+    "|(?:部分)?本[金息]|利息"
 )
 # What an advance is for, and when it is due. Any other word may be somebody's name.
 _NO_BORROWER = lazy_regex(
@@ -77,13 +91,18 @@ _NO_BORROWER = lazy_regex(
 
 def names_nobody(text: str) -> bool:
     """Return whether ``text`` surely names no borrower, since it speaks only of lending and its purpose."""
-    return not _NO_BORROWER.sub("", _LENDING.sub("", _without_drawing(plain(text))))
+    return not borrower_words(text)
+
+
+def borrower_words(text: str) -> str:
+    """Return the words of ``text`` that may name a borrower."""
+    return _NO_BORROWER.sub("", _LENDING.sub("", _without_drawing(plain(text))))
 
 
 @lru_cache(maxsize=8_192)
 def own_words(summary: str) -> str:
     """Return whom or what a summary names, without the words for lending and returning."""
-    return _LENDING.sub("", subject_of(_without_drawing(summary)))
+    return _LENDING.sub("", subject_of(_without_drawing(_TERM.sub("", plain(summary)))))
 
 
 def _without_drawing(summary: str) -> str:
@@ -105,12 +124,30 @@ def is_lent(entry: LedgerEntry) -> bool:
     """Return whether a payment's summary makes it an advance, or its remark does and the summary lets it."""
     if is_advance(entry.summary) and not _is_fee_on_loan(entry.summary):
         return True
-    if is_drawn(entry.summary, entry.remark):
+    if is_drawn(entry.summary, entry.remark) or _has_term(entry.summary, entry.remark):
         return True
     is_said = bool(entry.remark) and (
         is_noted(entry.remark) or bool(SIGNED_FOR.search(entry.remark) and _DRAWN.search(entry.summary))
     )
     return is_said and not NO_ADVANCE.search(plain(entry.summary))
+
+
+@lru_cache(maxsize=8_192)
+def _has_term(summary: str, remark: str) -> bool:
+    """Return whether money that buys nothing is paid with a term for giving it back."""
+    if "还" not in summary + remark or not _TERM.search(plain(f"{summary};{remark}")):
+        return False
+    rest = _TERM.sub("", plain(summary)).rstrip(")。")
+    return bool(_MONEY.search(rest)) and not (_FOR_GOODS.search(rest) or NO_ADVANCE.search(rest))
+
+
+@lru_cache(maxsize=8_192)
+def is_to_come_back(summary: str, remark: str) -> bool:
+    """Return whether a payment, itself no return, says that anything is to be given back."""
+    text = plain(summary)
+    return bool(_TO_COME_BACK.search(f"{text};{plain(remark)}")) and not NO_ADVANCE.search(
+        _TO_COME_BACK.sub("", text)
+    )
 
 
 @lru_cache(maxsize=8_192)

@@ -13,13 +13,16 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
+from generator._internal.flags.like_entries import said_of_like_entries, sought_for_debt
 from generator._internal.flags.payments.advances import (
     ON_ACCOUNT,
     Advance,
     advances_of,
+    counted_returns,
     is_given_back,
     repaid_advances,
     rows_of,
+    sought_for,
 )
 from generator._internal.flags.payments.likeness import NEIGHBOURS
 from generator._internal.flags.payments.loan_words import (
@@ -29,6 +32,7 @@ from generator._internal.flags.payments.loan_words import (
     SIGNED_FOR,
     is_advance,
     is_lent,
+    is_to_come_back,
     is_unaccounted,
     own_words,
     prepayments,
@@ -60,6 +64,9 @@ class OpenAdvance(RedFlag):
         "只写着还要报账、看不出是谁领了钱的，没有票据就列为没有比对；"
         "摘要以「支」开头或者是经费、差旅、考察、招商的钱，写着凭票结算、回来结算的也一样，工程款和验收后结算的除外。"
         "替人垫付的，和备注写着待归还、待收回的，也算借出；写明还的是更早的借款的，不算还这一笔。"
+        "摘要或备注写着「年底归还」这样的期限、付的又不是货款、租金或押金的，也算借出；其余写着以后要还的，列为没有比对。"
+        "借款人交来的本金、本息，没有写「还」也算还。"
+        "此后对方相同、写着借款人或者金额相同的其余收入，不减去，在疑点里列出。"
         "备注写着借条、欠条的，摘要只说支款、领款就算借出，否则列为没有比对；哪里都没有这类字眼的借款，查不出来。"
         "连本带息还的，写了各是多少就只算本金，没有写的列为没有比对。"
         "冲销了的还款、利息和别的借款人还的钱，不算还。看不出还的是哪一笔的，几笔合在一起算，都列出；写着结清的，只当作结清了最小的一笔。"
@@ -120,7 +127,7 @@ class OpenAdvance(RedFlag):
             if not books.covers(advance.since, due):
                 reason = _("{day} 预支或借出一笔，此后 {days} 天的账不全，不知道有没有结清。")
                 if debt and self._is_stale(books, debt):
-                    yield self._of_debt(debt)
+                    yield self._of_debt(books, debt)
                 else:
                     where = _("见{rows}。").format(rows=title_of_rows([entry.row]))
                     yield self.not_compared(
@@ -133,13 +140,13 @@ class OpenAdvance(RedFlag):
         yield from self.unproved(books, reason, undivided)
         for debt in debts.values():
             if self._is_stale(books, debt) and not _is_in_order(books, debt, ""):
-                yield self._of_debt(debt)
+                yield self._of_debt(books, debt)
         reason = _("有的预支在账上找不到退回或报账，债权债务表里像是它的一笔却没有余额，无法核对。")
         yield from self.unproved(books, reason, written_off)
         yield from self._closed_by_words(books, advances)
         reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
         yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
-        returned = {back.row for one in advances for back in one.returns}
+        returned = books.once(counted_returns)
         mixed = (e for e in books.incomes if e.row in returned and adds_interest(e) and not interest_in(e))
         reason = _("有的还款连本带息，看不出各是多少，都当作了本金，可能还有没有还的。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in mixed])
@@ -164,6 +171,9 @@ class OpenAdvance(RedFlag):
             "有的支出写着还要报账、结算或多退少补，没有附票据；看不出是不是有人先领了钱，没有当作预支。"
         )
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in awaited if not e.row.receipts])
+        promised = (e for e in books.payments if is_to_come_back(e.summary, e.remark) and not is_lent(e))
+        reason = _("有的支出写着以后要还或退回，看不出是谁还给谁、还的是不是钱，没有当作借出的钱。")
+        yield from self.unproved(books, reason, [(e.row, e.amount) for e in promised])
         reason = _("有的预付款没有附票据，账上也没有后续的付款，不知道东西到了没有。")
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in prepayments(books)])
 
@@ -213,6 +223,8 @@ class OpenAdvance(RedFlag):
             caveat += _("已经减去的钱里，有 {amount} 元不能肯定是还这里的。").format(amount=money(doubtful))
         head, *others = rows_of(own)
         rows = [head, *filter(None, overdue.values()), *others]
+        sought = (sought_for(books, one) for one in overdue)
+        caveat += said_of_like_entries(books, sought, books.once(counted_returns))
         return self.flag(rows, left, message + caveat, is_likely=bool(caveat))
 
     def _is_stale(self, books: Books, debt: Row) -> bool:
@@ -221,12 +233,13 @@ class OpenAdvance(RedFlag):
         is_latest = period == books.resources("debts")[-1].period
         return is_latest and (bool(debt.number("期初余额")) or due is None or due < period.end)
 
-    def _of_debt(self, debt: Row) -> Flag:
+    def _of_debt(self, books: Books, debt: Row) -> Flag:
         left, due = debt.number("期末余额") or Decimal(0), debt.day("约定日")
         message = _("债权债务表里一笔预支或借出的钱，到 {day} 还有 {left} 元没有收回。").format(
             day=debt.resource.period.end, left=money(left)
         )
         message += _("约定 {day} 归还。").format(day=due) if due else _("没有写约定日。")
+        message += said_of_like_entries(books, [sought_for_debt(debt, left)], ())
         return self.flag([debt], left, message)
 
 

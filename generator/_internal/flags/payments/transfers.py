@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from itertools import groupby
 
@@ -12,6 +12,7 @@ from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
+from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -35,6 +36,7 @@ class TransferUnmatched(RedFlag):
         "一年算一条，金额是多转出的和多转入的之中较大的一个。"
         "摘要写着定期存款、对方又没有写别人的，和那几天的账不在这里的，列为没有比对。"
         "两头对得上的内部转账，不看摘要和对方。"
+        "转出以后的收入、转入以前的支出，金额或对方相同的，不算另一头，在疑点里列出。"
     )
     why = N_("内部转账不算收入和支出，查收支的规则都不看它。把付给别人的钱记成转账，就绕过了这些规则。")
     innocent = N_("钱转到了没有公开的账户（现金账、乡镇代管的账户）；类别填错了；另一头漏记或晚记。")
@@ -58,14 +60,14 @@ class TransferUnmatched(RedFlag):
             else:
                 unknown += run
         for year, own in groupby(asked, key=lambda run: run[0].day.year):
-            yield self._of_year(year, list(own))
+            yield self._of_year(books, year, list(own))
         for reason, entries in (
             (_("有的内部转账写着定期存款，账里没有这个账户，要看存单。"), deposits),
             (_("有的内部转账只有一头，前后几天的账不在这里，不知道有没有另一头。"), unknown),
         ):
             yield from self.unproved(books, reason, [(one.row, abs(one.amount)) for one in entries])
 
-    def _of_year(self, year: int, runs: Sequence[_Run]) -> Flag:
+    def _of_year(self, books: Books, year: int, runs: Sequence[_Run]) -> Flag:
         # A run that adds up to nothing left an account, and came back to it on a later day.
         nets = [net for run in runs for net in ([_inflow(run)] if _inflow(run) else _each(run))]
         left, came = -sum((net for net in nets if net < 0), ZERO), sum((net for net in nets if net > 0), ZERO)
@@ -75,7 +77,17 @@ class TransferUnmatched(RedFlag):
         )
         message += _("转出的有 {amount} 元找不到转入。").format(amount=money(left)) if left else ""
         message += _("转入的有 {amount} 元找不到转出。").format(amount=money(came)) if came else ""
+        message += said_of_like_entries(books, (_other_half(books, one) for one in entries), ())
         return self.flag([one.row for one in entries], max(left, came), message, subject=str(year))
+
+
+def _other_half(books: Books, entry: LedgerEntry) -> Sought:
+    """Return where the other half may stand under another category: after money left, before it arrived."""
+    party = parties_of(books, entry).payee
+    names = [] if _BANK.search(party) or is_ours(books, party) else [party]
+    if _inflow([entry]) < 0:
+        return Sought(names, [abs(entry.amount)], entry.day)
+    return Sought(names, [abs(entry.amount)], date.min, entry.day, is_income=False)
 
 
 def _each(run: _Run) -> list[Decimal]:
