@@ -7,7 +7,7 @@ import pytest
 from generator._internal.flags.income.overpaid import DividendDiffers
 from generator._internal.flags.payments.amounts import RoundSum
 from tests.support.flags.books import books_of, ledger, raised
-from tests.support.flags.entries import said
+from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import dividend, meeting
 
 PLAN = dividend(60000)
@@ -87,3 +87,10 @@ def test_the_members_sum_accounts_for_a_round_payment_beside_another_distributio
         plan = plan.replace(f'{name}: "60000"', f'{name}: "67000"')
     books = paid(tmp_path, ("发2025年度分红", 60000), ("付合作方2025年度分红", 7000), plan=plan)
     assert raised(RoundSum(), books) == []
+
+
+@pytest.mark.parametrize(("payee", "is_listed"), [("顺达咨询有限公司", True), ("成员", False)])
+def test_a_dividend_that_a_firm_got_is_listed(tmp_path, payee, is_listed):
+    entry = f"2026-04-12,发2025年度分红,其他支出,,60000,{payee}"
+    found = DividendDiffers().examine(booked(tmp_path, {"distribution/2025.yaml": PLAN}, entry))
+    assert any("收款方" in one.reason for one in found) is is_listed

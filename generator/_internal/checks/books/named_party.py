@@ -12,6 +12,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
 _FIRM = lazy_regex(f"{_FORM}|[局所院站队社行部会]$|中心|政府|学校|小学")
+_BUSINESS = lazy_regex(rf"\w{{3}}(?:{_FORM})(?:[(（].*)?$")
 # Words up to a firm's form, unless the firm is only where something was done.
 _NAMED = lazy_regex(
     rf"(\w{{2,30}}?)((?:{_FORM})(?:(?:管理)?有限(?:责任)?公司)?+)"
@@ -77,6 +78,17 @@ def has_legal_form(name: str) -> bool:
 def is_firm(name: str) -> bool:
     """Return whether a name is an organisation's."""
     return bool(_FIRM.search(name))
+
+
+def is_business(name: str) -> bool:
+    """Return whether a name ends with the form of a firm or shop, and is no bank's."""
+    return bool(_BUSINESS.search(legal_person(name))) and not is_go_between(name)
+
+
+def is_office(name: str) -> bool:
+    """Return whether a name is surely an organisation's; 丁国会 is a person."""
+    is_no_person = len(name) > _LONGEST_BARE_NAME or name.startswith(tuple("县镇乡村"))
+    return is_go_between(name) or (is_firm(name) and is_no_person)
 
 
 def is_for_many(text: str) -> bool:

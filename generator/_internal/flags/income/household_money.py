@@ -13,6 +13,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.household_payees import is_to_business, not_to_households
 from generator._internal.flags.income.land_projects import LandProject, land_projects
 from generator._internal.flags.income.linked import likely_note
 from generator._internal.flags.payments.likeness import total_of
@@ -69,11 +70,25 @@ def shares_against_ledger(red_flag: RedFlag, books: Books, least: Decimal) -> It
         is_told = payouts and not project.total("未分配") and project.passed <= project.total("分配到户")
         if receipts := [] if is_told else list(_receipts(red_flag, books, project, least)):
             told.update(project.perhaps_received)
-        yield from (*payouts, *receipts)
+        yield from (*payouts, *receipts, *_payees(red_flag, books, project, least))
         loose += (entry for entry in project.loose if entry not in told)
     if total_of(loose) >= least:
         reason = _("账上还有写着征地或补偿的收支，看不出是表里的哪一笔钱，没有算进去。")
         yield from red_flag.unproved(books, reason, [(entry.row, entry.amount) for entry in loose])
+
+
+def _payees(
+    red_flag: RedFlag, books: Books, project: LandProject, least: Decimal
+) -> Iterator[Flag | NotCompared]:
+    """Yield a flag on the payouts that firms got, and a note on those of offices and officers."""
+    asked = dict.fromkeys(entry for entry in project.paid if is_to_business(books, entry))
+    if asked and (total := total_of(asked)) >= least:
+        message = _(
+            "像是付给农户的补偿费里，有 {count} 笔、共 {amount} 元，不公开的目录里记的收款方是公司或商店。"
+        ).format(count=len(asked), amount=money(total))
+        rows = [*(entry.row for entry in asked), *project.rows]
+        yield red_flag.flag(rows, total, message, subject=f"{project.name}/payee", is_likely=True)
+    yield from not_to_households(red_flag, books, (entry for entry in project.paid if entry not in asked))
 
 
 def _payouts(

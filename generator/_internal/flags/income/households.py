@@ -8,18 +8,19 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
+from generator._internal.flags.income.household_payees import is_to_business
 
 TO_HOUSEHOLDS = affirmed("兑[付现]|分配|发|[农到各]户|村民")
 
 
 def household_payouts(books: Books) -> set[LedgerEntry]:
     """Return the payouts of compensation, as far as 分配到户 covers them; ask through ``books.once``."""
-    left, found = _shares(compensation_rows(books)), set()
+    left, found = _shares(compensation_rows(books)), set[LedgerEntry]()
     for entry in books.payments if left else ():
         text = entry.summary
         if entry.amount <= left and kinds.COMPENSATION.words.search(text) and TO_HOUSEHOLDS.search(text):
             left -= entry.amount
-            found.add(entry)
+            found.update(() if is_to_business(books, entry) else [entry])
     return found
 
 

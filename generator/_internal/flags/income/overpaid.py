@@ -20,6 +20,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.debt_payments import paid_beyond_debts, paid_to_others
+from generator._internal.flags.income.household_payees import not_to_households
 from generator._internal.flags.income.linked import (
     all_links,
     column_title,
@@ -222,6 +223,7 @@ class DividendDiffers(_Differs):
         "摘要写着红利、收益分配、按股分配、发股金或股金收益的，也是分红；退股金和入股不是。"
         "账上的分红对不上哪一年的方案的，和只写着股金、每股或分钱的支出，也列为没有比对。"
         "没有人领、代发失败而退回的分红，记作收入也从发的数里减去；看不出退的是哪一笔的，列为没有比对。"
+        "记下的收款方是单位或者和村干部同名的，算作发了，并列为没有比对。"
     )
     why = N_("多发的没有经过成员同意，少发的可能被截留了。")
     innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
@@ -233,6 +235,8 @@ class DividendDiffers(_Differs):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the differences, and name the dividends that no plan accounts for."""
         yield from super().find(books)
+        links = (link for link in books.once(all_links) if link.stated.kind in self.sums)
+        yield from not_to_households(self, books, dict.fromkeys(e for link in links for e in link.entries))
         linked = books.once(linked_entries)
         paid = [one for one in books.payments if may_be_dividend(one.summary)]
         loose = [
@@ -263,6 +267,7 @@ class DebtDiffers(_Differs):
         "名称相近的和备注里写到的，列为没有比对，和村干部同名的仍然要问。"
         "表里没有的欠款、垫款和本息，还了的列为没有比对；只写着归还、没有写还什么的也一样。"
         "账上的借款所在的一期没有可用的表的，列为没有比对。会议核销、减免了的不提出，会议定的钱数只抵一次。"
+        "账上少了的，那一期起对方或金额相同的其余收支，不算进去，在疑点里列出。"
     )
     why = N_("借来的钱不进账，债却由集体背；没有借过的钱，也可以用还款的名义付出去。")
     innocent = N_("贷款直接付给了供货方；借新还旧；对方委托别人收款；利息和本金记成了一笔；债务被减免。")

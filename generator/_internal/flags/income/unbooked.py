@@ -38,6 +38,7 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
+from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -207,6 +208,9 @@ class Unbooked(RedFlag):
             entry for own in (*aside.values(), passing, link.refused, rivals) for entry in own[:_MOST_ENTRIES]
         )
         entries = dict.fromkeys((*link.entries, *beside))
+        if stated.item == "debts":
+            sought = Sought([stated.party], [link.missing], stated.start, is_income=stated.is_income)
+            message += said_of_like_entries(books, [sought], (e.row for e in (*entries, *link.elsewhere)))
         # An entry that was given back in full is no longer among the link's.
         is_cited = any(stated.key in books.citations(one.summary + one.remark) for one in entries)
         lacks_keys = bool(link.likely or rivals) or not (link.has_keys or is_cited)
@@ -450,6 +454,7 @@ class CompensationNotBooked(Unbooked):
         "「未分配」的钱账上少 {least} 元以上的，也要问；备注或会议说它在别处、农户的钱也没有进账、"
         "或者账上有像是它的收入的，列为没有比对。"
         "「分配到户」不经过村里的账的，账上收的比「收到」多的，和其余写着征地补偿的收支，也列为没有比对。"
+        "算作付给农户的钱，记下的收款方是公司、商店的，也要问；是别的单位或者和村干部同名的，列为没有比对。"
     )
     why = N_("补偿费数目大、不常有，不进账就可以不经审批花掉，或者存进个人的账户。")
     innocent = N_("在最早的一个月以前已经入账；由乡镇代管；钱还没有拨到；有的农户还没有领。")

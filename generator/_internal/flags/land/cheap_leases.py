@@ -33,6 +33,7 @@ from generator._internal.flags.land.leases import (
     renewal_of,
     years_in,
 )
+from generator._internal.flags.land.worded_rents import BESIDE_RENT, worded_rents
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -46,7 +47,6 @@ _KEY = lazy_regex(r"合同号? ?([A-Za-z0-9-]+)")
 # The county's comparison can flag so many of a village's cheapest contracts of a kind, and of its largest.
 _DRAFTED = 4
 _OF_TIME = ("季", "年")
-_DEPOSIT = lazy_regex("押金|保证金|[定订]金|违约金")
 
 
 class LongCheapLease(RedFlag):
@@ -67,6 +67,7 @@ class LongCheapLease(RedFlag):
         "同一个人在一个月内签下、首尾相接的合同，名称相近或数量相同的，期限合在一起算；"
         "还没有开始、又没有写签订日的也算；隔了一个月以上才签的，各算各的，看不出来。"
         "「期限」或备注写着期满再续多少年的，加在一起算；没有写续多久的，和写着更长年数的，列为没有比对。"
+        "期限够长、租金不低，而文字里另写着钱数、总价或一次付清的，连同原话列为没有比对。"
     )
     why = N_("租金越低，越碰不到「大额合同要开会」的线，而集体几十年都收不回这块地。")
     innocent = N_(
@@ -83,7 +84,11 @@ class LongCheapLease(RedFlag):
 
     def applies_to(self, lease: Lease) -> bool:
         """Return whether a contract is that long and that cheap."""
-        return (lease.years or ZERO) + self._renewal(lease) >= self.years and self._is_cheap(lease)
+        return self.is_long(lease) and self._is_cheap(lease)
+
+    def is_long(self, lease: Lease) -> bool:
+        """Return whether a contract is that long."""
+        return (lease.years or ZERO) + self._renewal(lease) >= self.years
 
     def _renewal(self, lease: Lease) -> Decimal:
         """Return the years that the words of a shorter contract add after the last of its chain."""
@@ -109,6 +114,8 @@ class LongCheapLease(RedFlag):
         yield from self.unproved(
             books, reason, [(one.row, None) for one in _running(books) if self._may_be_long(one)]
         )
+        long = (one for one in _running(books) if self.is_long(one) and not self.applies_to(one))
+        yield from worded_rents(self, books, long)
         for lease in filter(self.applies_to, _running(books, with_sequels=True)):
             renewal = self._renewal(lease)
             state = _decision(books, replace(lease, years=(lease.years or ZERO) + renewal))
@@ -193,6 +200,7 @@ class LowRent(CountyRedFlag[Rents]):
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
         "和一包几十年、账上另有分成的合同，不查。没有写数量、计量单位或租金的，"
         "和标的、备注里写的面积比数量大的，列为没有比对。"
+        "文字里另写着钱数、总价或一次付清的，连同原话列为没有比对。"
         "问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
     )
@@ -225,6 +233,7 @@ class LowRent(CountyRedFlag[Rents]):
         ]
         reason = _("有的合同，标的或备注里写的面积比「数量」大；单价是按「数量」算的，实际可能更低。")
         yield from self.unproved(books, reason, [(one.row, None) for one in larger])
+        yield from worded_rents(self, books, (x for x in _running(books) if not LongCheapLease().is_long(x)))
         for kind, priced in kinds.items():
             prices, is_known = self._beside(books, kind)
             for price, quantity, lease in priced:
@@ -432,7 +441,9 @@ def _decision(books: Books, lease: Lease) -> DecisionState:
     if decision.state not in (DecisionState.DECIDED, DecisionState.LIKELY):
         return decision.state
     years, readings = years_in(decision.passed), books.once(readings_of)
-    sums = [one for said in clauses_of(decision.passed) if not _DEPOSIT.search(said) for one in sums_in(said)]
+    sums = [
+        one for said in clauses_of(decision.passed) if not BESIDE_RENT.search(said) for one in sums_in(said)
+    ]
     readings[-1] = readings[-1]._replace(amount=round(rent, 2), sums=tuple(sums))
     if years and lease.years and lease.years > max(years) + 1:
         return DecisionState.OTHER_MATTER

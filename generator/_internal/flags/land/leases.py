@@ -13,6 +13,7 @@ from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, is_description, party_of, plain, subject_of
+from generator._internal.checks.figures import money
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
@@ -153,10 +154,10 @@ def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:
     """Return a flag on ``area`` 亩 that has no amount, with a stand-in to rank it by."""
     if not area:
         return flag
-    note = _("这一条没有金额，排先后时按每亩 {rate} 元算（程序的默认值，不是估价）。")
-    return replace(
-        flag, stand_in=area * _STAND_IN_PER_MU, message=flag.message + note.format(rate=_STAND_IN_PER_MU)
-    )
+    stand_in = area * _STAND_IN_PER_MU
+    note = _("这一条没有金额，排先后时按每亩 {rate} 元、共 {amount} 元算（程序的默认值，不是估价）。")
+    note = note.format(rate=_STAND_IN_PER_MU, amount=money(round(stand_in, 2)))
+    return replace(flag, stand_in=stand_in, message=flag.message + note)
 
 
 def years_in(text: str) -> list[Decimal]:

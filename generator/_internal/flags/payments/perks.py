@@ -79,6 +79,7 @@ _OTHERS = affirmed(
 )
 _WORK_OR_WAGE = affirmed(r"工资|报酬|\d(?:个工|工日|天|人次)")
 _FESTIVAL = lazy_regex("[过春]节|节[日前]|过年|年[终底关]|元旦|端午|中秋|国庆|五一")
+_FESTIVE_ALLOWANCE = lazy_regex(f"(?:{_FESTIVAL.pattern})节?(?:[补津]贴|福利)")
 _PER_HEAD = lazy_regex(r"每人|各\d|[\d两三四五六七八九][人名]")
 _SHARES = lazy_regex(rf"人均|每位|{_COUNT}[人名位]")
 # What is paid for officers by head and is no gift, or only passes through their hands.
@@ -164,6 +165,8 @@ class FestivalPayouts(RedFlag):
         "摘要写着干部、写了人数或每人多少，又写着节日或记在福利慰问的，不论发的是什么都算；"
         "其中写着培训、开会、出差、保险、体检、借款、经手、看望的不算；已经作为吃喝提出的，并在那一条里问。"
         "写明给保洁员、志愿者、军属、病残人员、群众的，和给老人的一样。"
+        "只有一笔、摘要写着节日的：直接写作某节补贴、津贴、福利的，和收款方是干部或写了人数的，也算；"
+        "其余没有写给谁的补贴、奖金，列为没有比对。"
         "写着某月、某季度，又没有写节日的一笔不算。报酬表只看付款前 200 天到后 100 天内期满的。"
     )
     why = N_("真的出工，各人的天数多半不一样；节前人人一样的钱，常常是换了名目的过节费。")
@@ -201,9 +204,17 @@ class FestivalPayouts(RedFlag):
                 books, _("没有 {year} 年的放假安排，不知道哪些日子是节前。").format(year=year)
             )
         by_total: list[tuple[Row, Decimal]] = []
+        lumps: list[tuple[Row, Decimal]] = []
         for entries in rounds.values():
             rare = [entry for entry in entries if (entry.amount, subject_of(entry.summary)) not in ordinary]
-            for paid in _payouts(rare, named):
+            payouts = list(_payouts(books, rare, named))
+            taken = {entry for paid in payouts for entry in paid}
+            lumps += (
+                (one.row, one.amount)
+                for one in rare
+                if one not in taken and _is_festive_lump(books, one) and not _pay_rows(books, [one])
+            )
+            for paid in payouts:
                 if _FESTIVAL_MONEY.search(plain(paid[0].summary)) or not (
                     _pay_rows(books, paid) or is_decided(books, paid[0], paid)
                 ):
@@ -232,6 +243,8 @@ class FestivalPayouts(RedFlag):
                     by_total += ((entry.row, entry.amount) for entry in paid)
         reason = _("有的节前补贴和报酬表里的一行钱数相同，写的事却对不上，不能肯定是同一笔。")
         yield from self.unproved(books, reason, by_total)
+        reason = _("有的补贴、奖金写着节日，记成一笔，看不出发给了几个人、是不是干部。")
+        yield from self.unproved(books, reason, lumps)
 
 
 def is_hospitality(books: Books, entry: LedgerEntry) -> bool:
@@ -294,7 +307,28 @@ def _to_officers(books: Books, equal: Sequence[LedgerEntry]) -> list[LedgerEntry
     ]
 
 
-def _payouts(entries: Sequence[LedgerEntry], named: set[LedgerEntry]) -> Iterator[list[LedgerEntry]]:
+def _is_festive_lump(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether an allowance names a festival, and nothing shows that it is comfort money or others'."""
+    words, payee = plain(entry.summary), parties_of(books, entry).payee
+    return bool(_FESTIVAL.search(words) and _ALLOWANCE.search(words)) and not (
+        "慰问" in words or _OTHERS.search(f"{entry.remark}/{payee}")
+    )
+
+
+def _is_festival_money(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether such an allowance is for nothing but the festival, or for officers, or for several."""
+    payee = parties_of(books, entry).payee
+    return _is_festive_lump(books, entry) and bool(
+        _FESTIVE_ALLOWANCE.search(entry.summary)
+        or _PER_HEAD.search(payee)
+        or POST.search(payee)
+        or officers_named(books, f"{entry.summary}，{payee}", entry.day)
+    )
+
+
+def _payouts(
+    books: Books, entries: Sequence[LedgerEntry], named: set[LedgerEntry]
+) -> Iterator[list[LedgerEntry]]:
     """Yield the sets of equal sums, and the single rows that pay a sum a head."""
     taken: set[LedgerEntry] = set()
     for equal in equal_amounts(entries, Decimal(1)):
@@ -316,6 +350,7 @@ def _payouts(entries: Sequence[LedgerEntry], named: set[LedgerEntry]) -> Iterato
             is_per_head and not is_periodic and (to_officer or "慰问" not in words),
         )
         is_gift = not is_periodic and _is_gift(entry.summary, entry.remark, entry.category)
+        is_gift = is_gift or _is_festival_money(books, entry)
         if entry not in taken and (is_gift or _FESTIVAL_MONEY.search(words) or sum(map(bool, signs)) >= 2):
             yield [entry]
 

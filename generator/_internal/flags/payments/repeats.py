@@ -36,7 +36,7 @@ from generator._internal.flags.payments.likeness import (
     total_of,
 )
 from generator._internal.flags.payments.nearby import in_order
-from generator._internal.flags.payments.same_month import Repeat, repeats_of
+from generator._internal.flags.payments.same_month import Repeat, repeats_for_a_year, repeats_of
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -140,6 +140,7 @@ class PaidAgain(RedFlag):
         "照样算；{far_days} 天内摘要写着前一笔的日子和同一件事的，也算。"
         "此外收款方不同或者隔得更久的同一件事，1000 元以上的列为没有比对；不知道收款方的整百元不列。"
         "{days} 天内付给同一个收款方同样的钱（1000 元以上，账上不到四笔）、摘要不相近的，也列为没有比对。"
+        "其中一笔写着一整年、另一笔写着同一年或者就在那一年付的，不论隔多久都列出。"
         "14 天内接连的两三笔，加起来正好是 {days} 天内同一件事的另一笔（1000 元以上）的，也算；"
         "其中写着期次的、收款方不同的、整千元的（不知道收款方的，整百元的），列为没有比对。"
         "拆得更碎或凑得不正好的，查不出来。"
@@ -224,10 +225,14 @@ class PaidAgain(RedFlag):
         reason = _("有的支出和前一笔金额相同、写的是同一件事，只是收款方不同或者隔得久，无法核对。")
         yield from self.unproved(books, reason, [one for one in unsure.items() if one[0] not in told])
         reason = _("有的支出和前一笔金额相同、收款方也相同，只是摘要不像同一件事，无法核对。")
-        reworded = (one for one in self._reworded(books) if one not in asked)
+        reworded = dict.fromkeys(one for one in self._reworded(books) if one not in asked)
         yield from self.unproved(
             books, reason, [(e.row, e.amount) for e in reworded if e.row not in told and e.row not in unsure]
         )
+        told.update(unsure, (one.row for one in (*asked, *reworded)))
+        reason = _("有的支出和前一笔金额相同、收款方也相同，像是为同一年付的，无法核对。")
+        yearly = (one for one in _yearly_repeats(books) if one.row not in told)
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in yearly])
         yield from self._of_same_month(books, repeats)
         yield from self._in_parts(books, asked)
 
@@ -292,6 +297,15 @@ class PaidAgain(RedFlag):
                 unsure[later.row] = amount
         reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
         yield from self.unproved(books, reason, list(unsure.items()))
+
+
+def _yearly_repeats(books: Books) -> Iterator[LedgerEntry]:
+    """Yield the striking sums that a payee gets again for one year, unless one invoice has them all."""
+    for equal in books.once(equal_payments):
+        if equal[0].amount >= _LEAST_STRIKING:
+            yield from (
+                one for one in repeats_for_a_year(books, equal) if one not in books.once(paid_in_parts)
+            )
 
 
 def _said_of_all(entries: Sequence[LedgerEntry]) -> str:

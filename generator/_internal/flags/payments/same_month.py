@@ -8,7 +8,11 @@ from decimal import Decimal
 from statistics import median_high
 from typing import NamedTuple
 
-from generator._internal.checks.books.phrases.named_months import months_named, without_meetings
+from generator._internal.checks.books.phrases.named_months import (
+    months_named,
+    months_paid_for,
+    without_meetings,
+)
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_alike, are_apart, names_matter
@@ -130,6 +134,26 @@ def repeats_of(books: Books, may_be_one: _Test) -> Iterator[Repeat]:
             (found := repeat(later, before, is_near)) and found.is_surplus
         ):
             yield found._replace(is_surplus=False)
+
+
+def repeats_for_a_year(books: Books, equal: Sequence[LedgerEntry]) -> Iterator[LedgerEntry]:
+    """Yield those of ``equal`` payments that give a payee the sum again for one year, in any words."""
+    for at, later in enumerate(equal):
+        near = equal[max(at - NEIGHBOURS, 0) : at + NEIGHBOURS]
+        own = [one for one in near if one is later or same_payee(books, one, later)]
+        if len(own) < REGULAR_MONTHS and any(_are_of_one_year(one, later) for one in own[: own.index(later)]):
+            yield later
+
+
+def _are_of_one_year(first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether one names a whole year, and the other the same or, being paid in it, no time."""
+    ours, theirs = (_months_of(one) or months_paid_for(one) for one in (first, second))
+    year = ours or theirs
+    if len(year) < _YEAR or are_apart(first.summary, second.summary):
+        return False
+    if marked_apart(first.summary, second.summary) - {"part"}:
+        return False
+    return ours == theirs if ours and theirs else (second if ours else first).day.replace(day=1) in year
 
 
 def _months_of(entry: LedgerEntry) -> tuple[date, ...]:

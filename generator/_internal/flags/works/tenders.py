@@ -41,7 +41,7 @@ class SoleValidOffer(RedFlag):
     title = N_("只有中选的一家报价有效")
     question = N_("为什么只有一家有效报价？别的单位是怎样得到通知、为什么落选的？")
     rule = N_(
-        "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位的几份报价算一家。竞价、出租、出售，"
+        "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位和它的分公司、项目部、一队、二分队的几份报价算一家。竞价、出租、出售，"
         "和中选价本身高于控制价的，不按控制价排除。别的有效报价都没有写钱数、或者单位名称和中选的相近的，列为没有比对。"
     )
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
@@ -81,7 +81,9 @@ class SoleValidOffer(RedFlag):
 
 
 def _is_rival(tender: Row, offer: Row) -> bool:
-    return bool(offer.number("报价")) and not same_party(offer.text("单位"), tender.text("中选单位"))
+    bidder, winner = offer.text("单位"), tender.text("中选单位")
+    is_part = plain(bidder).startswith(plain(winner)) or plain(winner).startswith(plain(bidder))
+    return bool(offer.number("报价")) and not (is_part or same_party(bidder, winner))
 
 
 def _said_of_offers(tender: Row, offers: Sequence[Row], valid: Sequence[Row]) -> str:
