@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.unbooked import CompensationNotBooked
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.payments.perks import FestivalPayouts
@@ -53,6 +54,12 @@ def test_compensation_for_households_is_held_against_its_payee(tmp_path, payee, 
 def test_a_festival_allowance_in_one_row_is_asked_about_or_listed(tmp_path, summary, payee, expected):
     books = booked(tmp_path, roster(), f"2026-09-21,{summary},福利慰问,,2400,{payee}")
     assert said(FestivalPayouts(), books) == expected
+
+
+def test_a_festival_allowance_to_an_officer_is_one_flag(tmp_path):
+    books = booked(tmp_path, roster(), "2026-09-21,中秋节补贴,福利慰问,,2400,甲青松")
+    [flag] = village_flags(books).flags
+    assert (flag.name, flag.joined) == ("festival-payouts", ("officer-builder",))
 
 
 @pytest.mark.parametrize(

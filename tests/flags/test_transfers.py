@@ -76,7 +76,10 @@ def test_a_transfer_without_its_other_half_is_flagged_or_said_not_to_be_compared
     assert found(tmp_path, moves(*entries)) == expected
 
 
-@pytest.mark.parametrize(("payee", "kind"), [("甲青松", "flag"), ("示范农商银行", "note")])
+@pytest.mark.parametrize(
+    ("payee", "kind"),
+    [("甲青松", "flag"), ("银行路烟酒店", "flag"), ("示范农商银行", "note"), ("县农行", "note")],
+)
 def test_a_fixed_deposit_is_flagged_if_it_was_paid_to_a_person(tmp_path, payee, kind):
     private = parties(f"2026-05-05,转存定期,50000,{payee},,")
     assert [one[0] for one in found(tmp_path, moves("05-05,转存定期,银行,,50000"), private)] == [kind]

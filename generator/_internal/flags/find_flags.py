@@ -67,7 +67,7 @@ _JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
     (InvoiceShort, (InvoiceOverused,)),
     (FestivalPayouts, (Hospitality,)),
     (OpenAdvance, (OfficerDebtor,)),
-    (OfficerBuilder, (OfficerDebtor,)),
+    (OfficerBuilder, (OfficerDebtor, FestivalPayouts)),
     (LargeArea, (CollectiveFieldArea,)),
     *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
 )

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import groupby
 
+from generator._internal.checks.books.named_party import is_go_between
 from generator._internal.checks.books.other_money import FIXED_DEPOSIT
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
@@ -19,7 +20,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_BANK = lazy_regex("银行|信用社|联社|农商|农信|邮储|[支分农工建中]行$")
+_SHORT_BANK = lazy_regex("(?:联社|农商|农信|邮储|[支分农工建中]行)$")
 _Run = Sequence[LedgerEntry]
 
 
@@ -84,7 +85,7 @@ class TransferUnmatched(RedFlag):
 def _other_half(books: Books, entry: LedgerEntry) -> Sought:
     """Return where the other half may stand under another category: after money left, before it arrived."""
     party = parties_of(books, entry).payee
-    names = [] if _BANK.search(party) or is_ours(books, party) else [party]
+    names = [] if _is_bank_or_ours(books, party) else [party]
     if _inflow([entry]) < 0:
         return Sought(names, [abs(entry.amount)], entry.day)
     return Sought(names, [abs(entry.amount)], date.min, entry.day, is_income=False)
@@ -142,4 +143,8 @@ def _is_deposit(books: Books, entry: LedgerEntry) -> bool:
     if not FIXED_DEPOSIT.search(entry.summary):
         return False
     party = parties_of(books, entry).payee
-    return not party or bool(_BANK.search(party)) or is_ours(books, party)
+    return not party or _is_bank_or_ours(books, party)
+
+
+def _is_bank_or_ours(books: Books, party: str) -> bool:
+    return is_go_between(party) or bool(_SHORT_BANK.search(party)) or is_ours(books, party)
