@@ -57,7 +57,7 @@ def test_a_festival_allowance_in_one_row_is_asked_about_or_listed(tmp_path, summ
 
 
 def test_a_festival_allowance_to_an_officer_is_one_flag(tmp_path):
-    books = booked(tmp_path, roster(), "2026-09-21,中秋节补贴,福利慰问,,2400,甲青松")
+    books = booked(tmp_path, roster(), "2026-09-21,中秋节补贴,其他支出,,2400,甲青松、乙山")
     [flag] = village_flags(books).flags
     assert (flag.name, flag.joined) == ("festival-payouts", ("officer-builder",))
 
