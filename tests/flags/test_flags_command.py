@@ -151,6 +151,14 @@ def test_a_deleted_row_is_named_and_an_edited_one_is_not_taken_for_it(root: Path
     assert "第 3 行是同时改过或添上的" in flag["message"]
 
 
+@pytest.mark.parametrize(("summary", "has_more"), [("付9月运费", False), ("运费另欠5000", True)])
+def test_a_month_in_a_new_row_is_no_unknown_figure(root: Path, summary: str, has_more: bool):
+    correct(root, PAPER, PIPES, FREIGHT.replace("运费", summary))
+    (flag,) = api.flags(root)
+
+    assert ("另有不明" in flag["message"]) == has_more
+
+
 def test_a_deleted_row_is_named_without_what_is_personal(root: Path):
     correct(root, PAPER, PIPES, "2026-09-20,慰问癌症病人张建国,其他支出,,500.00")
     correct(root, PAPER, PIPES, day="2026-10-17")

@@ -11,7 +11,8 @@ from typing import TypeVar
 
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
-from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
+from generator._internal.flags.corrections.passed_corrections import passed_corrections
 from generator._internal.flags.evidence.invoices import InvoiceOverused, InvoiceShort
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
@@ -167,6 +168,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
     if not only_facts:
         found += _attempt(PaidTwice.name, partial(_unsure_reversals, books), failures)
+        found += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
     found = [
         _completed(one, red_flags[one.name], books) if isinstance(one, Flag) else one
         for one in _joined(found)

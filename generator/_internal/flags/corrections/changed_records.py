@@ -8,7 +8,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.corrections.correction_flag import CorrectionFlag
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
-from generator._internal.history.corrections.moved_money import moved_money
+from generator._internal.history.corrections.moved_money import is_remeasured, moved_money
 from generator._internal.messages import N_, _
 
 
@@ -148,22 +148,22 @@ class UnexplainedCorrection(CorrectionFlag):
 
 
 class LargeCorrection(CorrectionFlag):
-    """A change moved much money, and has no other mark."""
+    """A change moved much money or an unknown sum, and has no other mark."""
 
     name, key = "large-correction", "large"
-    title = N_("改动的金额较大")
-    question = N_("公开过的内容改了，牵动的钱不少。改后的数和原始凭证对得上吗？")
+    title = N_("改动的金额较大或不明")
+    question = N_("公开过的内容改了，牵动的钱不少，或者算不出。改后的数和原始凭证对得上吗？")
     rule = N_("公开以后的改动牵动 {least:,} 元以上，又不属于别的几条。还在张贴期内、写了原因的也列。")
     why = N_("把一笔收入改得很小，和删去它差不多；先看过表的村民不一定再看一遍。")
     innocent = N_("多写或少写了一位数；小数点点错了")
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether a file was changed by much, and no weightier rule asks about it."""
+        """Return whether a file was changed by much or in a measure, and no weightier rule asks about it."""
         others = (*UnexplainedCorrection.yields_to, UnexplainedCorrection)
         return (
             _is_edit(case.correction)
             and not any(kind().marks(case) for kind in others)
-            and abs(moved_money(case.correction)) >= self.least
+            and (abs(moved_money(case.correction)) >= self.least or is_remeasured(case.correction))
         )
 
 

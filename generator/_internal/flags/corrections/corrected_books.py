@@ -6,8 +6,11 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.obligations import obligations_of
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.redaction import without_names
 from generator._internal.flags.corrections.correction_cases import correction_cases
-from generator._internal.history.corrections.correction_kinds import CorrectionHistory
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionHistory
+from generator._internal.history.corrections.masked_corrections import without_named_facts
 
 
 class CorrectedBooks(Books):
@@ -20,3 +23,8 @@ class CorrectedBooks(Books):
         self.corrections = corrections
         owed = obligations_of(self.package, config, self.as_of) if corrections.entries else ()
         self.cases = tuple(correction_cases(corrections.entries, owed))
+
+    def masked(self, correction: Correction) -> FileChanges:
+        """Return the changes of ``correction`` as the page of corrections shows them."""
+        own = without_named_facts([correction, *self.corrections.of(correction.path)])
+        return without_names(own[0].changes)

@@ -9,14 +9,13 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import largest_of, weight_of
-from generator._internal.diff.redaction import redact_text, without_names
+from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import RowAt
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.corrections.later_rows import found_again, not_rewritten
 from generator._internal.flags.flagged_rows import flagged_row, quoted
 from generator._internal.flags.red_flag import title_of_rows
-from generator._internal.history.corrections.masked_corrections import without_named_facts
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import ROLE
@@ -65,9 +64,7 @@ def _deleted(case: CorrectionCase, books: CorrectedBooks, whole: FlaggedRow) -> 
     correction = case.correction
     if not any(table.entered.removed for table in correction.changes.tables):
         return [], ""
-    masked = without_names(
-        without_named_facts([correction, *books.corrections.of(correction.path)])[0].changes
-    )
+    masked = books.masked(correction)
     gone: list[tuple[TableChange, RowAt]] = []
     for table, shown in zip(correction.changes.tables, masked.tables, strict=True):
         as_shown = dict(zip(table.entered.removed, shown.entered.removed, strict=True))

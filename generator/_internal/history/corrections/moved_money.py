@@ -7,30 +7,34 @@ document's "head" is the single fields of a YAML file, as opposed to its tables.
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from generator._internal.diff.file_diff import TableChange, list_total_title
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
-from generator._internal.diff.text_table import ZERO, cell_number, is_number
+from generator._internal.diff.text_table import ZERO, cell_number, is_number, normalise_number
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.formats.cells.numerals import ANY_FIGURE
 from generator._internal.formats.cells.units import amounts_in_words, money_factor
 from generator._internal.history.corrections.changed_parties import is_other_party
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.system.lazy_regex import lazy_regex
 
 # The aspects of a page whose change leaves every figure as it was.
 _WITHOUT_FIGURES = frozenset(
     ("register", "posted", "declared", "followed", "receipts", "order", "village", "settings")
 )
+_WHEN = lazy_regex(r"(?<![\d.,])(?:20\d\d ?年|(?:1[0-2]|0?[1-9]) ?月)")
+_AREA_UNITS = ("亩", "平方米")
 
 
 def moved_money(correction: Correction) -> Decimal:
     """Return by how many 元 a correction changed amounts; for a deleted file, its whole amount.
 
-    Each row counts once, by its largest change. Balances count only where no entry explains them.
+    Each row counts once, by its largest change. Balances count only where no entry explains them, and a rate
+    never does.
     """
     if correction.shown is not None:
         return correction.shown.money
@@ -74,7 +78,33 @@ def has_uncounted(correction: Correction) -> bool:
         return False
     money, labels = _factors(item.all_fields), _non_money_columns(item)
     tables = (*correction.changes.tables, *correction.gone.tables)
-    return any(_is_uncounted(table, money, labels) for table in tables)
+    # Where rates are all the money there is, nothing is counted for a row that comes or goes.
+    money = money if _sums(item.all_fields) else {}
+    return is_remeasured(correction) or any(_is_uncounted(table, money, labels) for table in tables)
+
+
+def is_remeasured(correction: Correction) -> bool:
+    """Return whether a published area, quantity or rate changed, which is worth an unknown sum."""
+    item = correction.subject.item
+    if item is None or item.is_private:
+        return False
+    names = {field.name for field in item.all_fields if field.unit in _AREA_UNITS}
+    if _factors(item.all_fields):
+        roles = ("quantity", "measure", "standard")
+        names |= {field.name for field in item.all_fields if field.role in roles or field.name == "数量"}
+    rows = (changed_cells(row, table) for table in correction.changes.tables for row in table.entered.changed)
+    return any(
+        cell.column in names and cell.before and normalise_number(cell.before) != normalise_number(cell.after)
+        for cells in rows
+        for cell in cells
+    )
+
+
+def changed_cells(row: RowChange, table: TableChange) -> Sequence[CellChange]:
+    """Return the changed cells of a row; in a document's head the row is one field."""
+    if table.part or table.schema.fields:
+        return row.cells
+    return [CellChange(row.after.cells[0], row.before.cells[-1], row.after.cells[-1])]
 
 
 def _non_money_columns(item: DisclosureItem) -> set[str]:
@@ -96,6 +126,11 @@ def _factors(fields: tuple[Field, ...]) -> dict[str, Decimal]:
     return {field.name: factor for field in fields if (factor := money_factor(field.unit))}
 
 
+def _sums(fields: Iterable[Field]) -> dict[str, Decimal]:
+    """Return the factors of the columns that hold sums of money, and no rates."""
+    return _factors(tuple(field for field in fields if field.role != "standard"))
+
+
 def _cells(row: RowAt | RowChange, table: TableChange) -> list[CellChange]:
     """Return the changed cells of a row; one that came or went counts from nothing."""
     if isinstance(row, RowChange):
@@ -115,9 +150,9 @@ def _largest(cells: list[CellChange], money: Mapping[str, Decimal]) -> Decimal:
 
 def _manual_amount(table: TableChange) -> Decimal:
     manual, fields = table.entered, table.schema.fields
-    money = _factors(fields)
+    money = _sums(fields)
     # A new row of a ledger moves its amount, not the balance beside it.
-    amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or money
+    amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or money
     whole = (_largest(_cells(row, table), amounts) for row in (*manual.added, *manual.removed))
     # Typed openings are counted in ``Correction.opened``.
     typed = {balance.cell for balance in manual.effects if balance.is_typed}
@@ -148,14 +183,14 @@ def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
     if is_gone and is_new and "category" not in moved and not has_other_party:
         # The whole account has another name: its opening counts, once.
         return ZERO
-    amounts = _factors(tuple(field for field in fields if field.role in MONEY_ROLES)) or _factors(fields)
+    amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or _sums(fields)
     cells = [CellChange(name, "", text) for version in (before, after) for name, text in version.items()]
     return _largest(cells, amounts)
 
 
 def _balance_amount(table: TableChange) -> Decimal:
     """Return the largest change of a balance, as where a row went to another account."""
-    money, manual = _factors(table.schema.fields), table.entered
+    money, manual = _sums(table.schema.fields), table.entered
     whole = (_largest(_cells(row, table), money) for row in (*manual.added, *manual.removed))
     closings = (
         (money_factor(balance.unit) or ZERO) * abs(balance.closing - balance.opening)
@@ -173,12 +208,12 @@ def _head_cells(table: TableChange) -> Iterator[CellChange]:
         CellChange(row.cells[0], "", row.cells[-1]) for row in (*difference.added, *difference.removed)
     )
     for row in difference.changed:
-        yield CellChange(row.after.cells[0], row.before.cells[-1], row.after.cells[-1])
+        yield from changed_cells(row, table)
 
 
 def _head_amount(correction: Correction, table: TableChange) -> Decimal:
     item = correction.subject.item
-    money = _factors(item.schema.fields) if item is not None else {}
+    money = _sums(item.schema.fields) if item is not None else {}
     money |= {list_total_title(name): factor for name, factor in money.items()}
     cells = list(_head_cells(table))
     # A fact that is gone is given as if it had come, so it is looked at apart.
@@ -191,8 +226,9 @@ def _head_amount(correction: Correction, table: TableChange) -> Decimal:
 def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
     """Return whether a figure changed in a text, or money that is no plain number or has lost its column."""
     manual, columns = table.entered, table.difference.columns
-    rows: list[RowAt | RowChange] = [*manual.added, *manual.removed, *manual.changed]
-    for cell in [*_head_cells(table)] or [cell for row in rows for cell in _cells(row, table)]:
+    whole = (cell for row in (*manual.added, *manual.removed) for cell in _cells(row, table))
+    undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)
+    for cell in [*_head_cells(table)] or [*undated, *(cell for row in manual.changed for cell in row.cells)]:
         if cell.column in money:
             if not all(is_number(text) for text in (cell.before, cell.after) if text):
                 return True
