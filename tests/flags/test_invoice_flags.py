@@ -167,3 +167,11 @@ def test_a_payment_whose_invoice_is_let_pass_is_named_with_its_row(tmp_path: Pat
 def test_a_small_last_part_does_not_hide_that_an_invoice_came_late(tmp_path, first, expected):
     found = rules.InvoiceLate().find(books(tmp_path, f"01 {first} f", f"04 {1000 - first} f"))
     assert [one.amount for one in found if isinstance(one, NotCompared)] == expected
+
+
+def test_one_overused_invoice_gives_one_flag_with_its_excess(tmp_path: Path):
+    flags = village_flags(books(tmp_path, "01 600 a 购河沙", "02 700 a 购碎石")).flags
+
+    assert [(one.name, one.amount, one.joined) for one in flags] == [
+        ("invoice-overused", 300, ("receipt-twice",))
+    ]

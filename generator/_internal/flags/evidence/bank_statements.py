@@ -270,10 +270,13 @@ class OnlyInLedger(_BankFlag):
     rule = N_(
         "账上银行存款的一笔，到下个月的账公开或到期时，交来的对账单里还没有；有说明的，下个月的对账单里也没有才算。"
         "有说明而正好相抵的几笔，和只凭金额和日期对上的，列为没有比对。有人确认过的不问。"
+        "收入记账 {late} 天以后才到银行的，也列为没有比对。"
     )
     why = N_("虚记的支出能抵掉取走的钱；记了收入却没有存进去的钱，还在个人手里。")
     innocent = N_("支票还没有兑付；其实是现金收付；走的是另一个账户。")
     look_at = N_("看这一笔的银行回单；没有回单的，问对方收到或交过没有。")
+
+    late: int = 30
 
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each row."""
@@ -308,11 +311,21 @@ class OnlyInLedger(_BankFlag):
                 if line.row is not None:
                     flag = self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
                     yield replace(flag, rows=(*flag.rows, _row_of(books, equal))) if equal else flag
+        reason = _("有的收入记账以后，过了 {late} 天以上才到银行；看不出这期间钱在谁手里。")
+        yield from self.let_pass(books, reason.format(late=self.late), list(self._banked_late(results)))
         if matches := [match for match in _unproved(results) if any(line.row for line in match)]:
             reason = _("有 {count} 处，共 {amount} 元，只凭金额和日期和银行对上，没有证实钱给了谁、从谁来。")
             reason = reason.format(count=len(matches), amount=money(sum(map(size_of, matches), Decimal(0))))
             # They show no trace, and must not outrank the notes that do.
             yield self.on_matches(books, reason, matches)._replace(amount=None)
+
+    def _banked_late(self, results: Sequence[Reconciliation]) -> Iterator[Outstanding]:
+        for result in results:
+            for item in result.outstanding:
+                line = item.line
+                is_income = line.row and line.amount > 0 and line.day >= result.month.start
+                if is_income and any(not x.row and (x.day - line.day).days > self.late for x in item.later):
+                    yield item
 
 
 class BankBalanceDiffers(_BankFlag):

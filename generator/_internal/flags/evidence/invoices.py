@@ -30,6 +30,7 @@ from generator._internal.records.invoice_file import Invoices, village_invoices
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
+_BILL = affirmed("发票|收据|收条|领条|票据|[小车]票")
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS, _YEAR = 180, 20, 365
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
@@ -71,6 +72,16 @@ def is_counted(books: Books, digest: str) -> bool:
     return {invoice.most is not None for invoice in books.once(read_invoices).get(digest, ())} == {True}
 
 
+def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
+    """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
+    return any(
+        not _NO_BILL.search(one.caption)
+        or _BILL.search(one.caption)
+        or one.sha256 in books.once(read_invoices)
+        for one in receipts
+    )
+
+
 def _with_receipts(books: Books) -> list[_Invoiced]:
     named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
     found = []
@@ -94,6 +105,16 @@ def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
     above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
     groups = (group for group in sharing(limits) if len(group) > 1)
     return {uses[one].entry: at for at, group in enumerate(groups) for one in group if one not in above}
+
+
+def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
+    """Return the payments that exceed the invoices they share, each with the excess of its whole set."""
+    uses, found = books.once(_invoiced), dict[LedgerEntry, Decimal]()
+    for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
+        if covered is not None:
+            entries = [uses[index].entry for index in indexes]
+            found |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))
+    return found
 
 
 def _most_shared(limits: Iterable[Limits]) -> str:
@@ -259,7 +280,7 @@ class InvoiceShort(RedFlag):
             covered = None if most is None else max(sum(most.values(), Decimal(0)), Decimal(0))
             if covered is not None and entry.amount - covered < self.least:
                 continue
-            if covered is None or not all(_NO_BILL.search(receipt.caption) for receipt in one.unread):
+            if covered is None or has_bill(books, one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")
                 reason = reason.format(day=entry.day, paid=money(entry.amount)) + _("。")
                 yield from self.unproved(books, reason, [(entry.row, entry.amount)])

@@ -19,7 +19,7 @@ from generator._internal.checks.books.wording import are_alike
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.invoices import is_counted, paid_in_parts
+from generator._internal.flags.evidence.invoices import excesses, has_bill, is_counted, paid_in_parts
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
@@ -52,7 +52,7 @@ class _Use:
 
 
 class TableReceipts(NamedTuple):
-    """The receipts that a table is the first of its village to name, packed since a county has very many.
+    """The receipts that a table names, packed since a county has very many.
 
     Each line of ``uses`` is a digest, line, day, amount, whether it is a counted invoice, and key, between
     spaces.
@@ -81,7 +81,7 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
         "已经作为多报的发票提出的，并在那一条里问。"
         "期次只看摘要和备注的字面，不另行核对；两笔金额不同的，有一笔的摘要写了就算。是不是合同，"
         "只看票据的说明。同一天发的几笔金额不同的报酬，也不算。"
-        "金额不含头一次用的那一笔；几个村共用的，是本村的那一笔。"
+        "金额不含头一次用的那一笔；读出了金额的发票，不超过多报的数；几个村共用的，是本村的各笔。"
         "协议、纪要、决议、通知、文件、方案，和合同一样；这些在村和村之间不比。"
     )
     why = N_("一张票据只能证明一笔开支。")
@@ -109,16 +109,16 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
             if odd:
                 rows = [odd[-1].row, *(use.row for use in uses if use is not odd[-1])]
                 amount = sum((use.amount for use in odd if use.amount), Decimal(0))
+                if odd[-1].entry and is_counted(books, digest):
+                    amount = min(amount, books.once(excesses).get(odd[-1].entry, amount))
                 message = _("同一张票据附在 {count} 行上，看不出是同一笔款分次付的。").format(count=len(uses))
                 yield self.flag(rows, amount or None, message, subject=digest)
 
     def facts(self, books: Books) -> Iterator[TableReceipts]:
-        """Yield each receipt of the village once."""
-        first = [
-            uses[0] for uses in books.once(_uses).values() if not _STANDING.search(uses[0].receipt.caption)
-        ]
-        first.sort(key=lambda use: use.row.resource.path)
-        for _path, grouped in groupby(first, key=lambda use: use.row.resource.path):
+        """Yield the village's rows with receipts, table by table."""
+        single = (own for own in books.once(_uses).values() if not _STANDING.search(own[0].receipt.caption))
+        named = sorted((use for own in single for use in own), key=lambda use: use.row.resource.path)
+        for _path, grouped in groupby(named, key=lambda use: use.row.resource.path):
             uses = list(grouped)
             found = uses[0].row.resource
             keys = row_keys(found.table, found.table.schema)
@@ -145,11 +145,18 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
                     row = FlaggedRow(*place, short_digest(digest, day, paid), receipts=(digest,))
                     shared.setdefault(digest, []).append((row, date.fromisoformat(day), Decimal(paid)))
         for digest, uses in shared.items():
-            message = _("同一张票据在 {count} 个村（单位）的记录里都附着。").format(count=len(uses))
-            for row, when, amount in uses if len(uses) > 1 and digest in uncounted else ():
-                others = (other for other, _day, _amount in uses[:NEIGHBOURS] if other is not row)
-                flag = Flag(self.name, row.village, digest, when, amount or None, message, (row, *others))
-                yield replace(flag, is_dated=row.item == LEDGER)
+            villages: dict[str, list[tuple[FlaggedRow, date, Decimal]]] = {}
+            for use in uses:
+                villages.setdefault(use[0].village, []).append(use)
+            message = _("同一张票据在 {count} 个村（单位）的记录里都附着。").format(count=len(villages))
+            for village, own in villages.items() if len(villages) > 1 and digest in uncounted else ():
+                # A project's row and its payments are the same money.
+                counted_rows = [use for use in own if use[0].item == LEDGER] or own[:1]
+                amount = sum((use[2] for use in counted_rows), Decimal(0))
+                others = (use for use in uses[:NEIGHBOURS] if use[0].village != village)
+                rows = tuple(use[0] for use in (*own, *others))
+                flag = Flag(self.name, village, digest, own[0][1], amount or None, message, rows)
+                yield replace(flag, is_dated=rows[0].item == LEDGER)
 
 
 def _uses(books: Books) -> dict[str, list[_Use]]:
@@ -230,6 +237,7 @@ class NoReceipt(RedFlag):
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
+        "只附了照片、合同、清单、回单之类的（看说明的字面），算没有附；当月多数都是这样的，列为没有比对。"
     )
     why = N_("平时都附票据的村，偏偏没有票据的那一笔，可能是凭白条入的账。")
     innocent = N_("农户开不出发票；票据还没有扫描。")
@@ -243,11 +251,22 @@ class NoReceipt(RedFlag):
         """Yield one flag for a month; its largest payment without a receipt comes first."""
         backed = books.once(_backed)
         excused: list[tuple[Row, Decimal]] = []
+        papered: list[tuple[Row, Decimal]] = []
         for period, entries in groupby(books.payments if backed else (), key=lambda e: e.row.resource.period):
             month = list(entries)
             having = [entry for entry in month if entry in backed]
             bare = [e for e in month if e not in backed and self._needs_one(books, e)] if having else []
             lacking = [e for e in bare if not self._is_to_households(books, e)]
+            billed = [entry for entry in having if has_bill(books, backed[entry])]
+            unbilled = [
+                e
+                for e in (having if len(billed) < len(having) else ())
+                if e not in billed and self._needs_one(books, e) and not self._is_to_households(books, e)
+            ]
+            if unbilled and len(billed) >= 2 * max(len(lacking) + len(unbilled) - 1, 1):
+                having, lacking = billed, sorted((*lacking, *unbilled), key=lambda entry: entry.day)
+            else:
+                papered += ((entry.row, entry.amount) for entry in unbilled)
             if len(having) < 2 * max(len(lacking) - 1, 1):
                 having, lacking = ([e for e in one if e.amount > self.large] for one in (having, lacking))
                 if not having or len(lacking) > len(having):
@@ -272,6 +291,8 @@ class NoReceipt(RedFlag):
                     "{period}有 {count} 笔支出没有附票据，共 {amount} 元；"
                     "同类相比，当月至少有 {others} 笔附了。"
                 )
+                if any(entry in backed for entry in lacking):
+                    message += _("其中有的附了文件，按说明是照片、合同、清单之类，不是发票或收据。")
                 lacking.sort(key=lambda entry: -entry.amount)
                 total = total_of(lacking)
                 yield self.flag(
@@ -284,6 +305,8 @@ class NoReceipt(RedFlag):
                 )
         reason = _("有的支出没有附票据，摘要写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
         yield from self.unproved(books, reason, excused)
+        reason = _("有的支出附的文件，按说明是照片、合同、清单之类，看不出有没有发票或收据。")
+        yield from self.unproved(books, reason, papered)
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
         if entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary):
