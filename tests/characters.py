@@ -1,4 +1,4 @@
-"""Characters: draws the two tables that search needs, from OpenCC and pypinyin.
+"""Characters: draws the tables that search and the comparison of names need, from OpenCC and pypinyin.
 
 ``python -m tests.characters`` writes them. They are shipped, so that neither library is needed to build
 a site; a test says that they are current.
@@ -10,6 +10,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
 TRADITIONAL = ROOT / "generator/_internal/site/mkdocs/theme/assets/traditional.js"
+IN_NAMES = ROOT / "generator/_internal/formats/cells/traditional.txt"
 SYLLABLES = ROOT / "generator/_internal/site/parts/pinyin.txt"
 # Characters of place names that GB 2312 lacks.
 PLACES = (
@@ -25,13 +26,23 @@ def _is_in(character: str, code: str) -> bool:
     return True
 
 
-def draw_traditional() -> str:
-    """Return the script that names each traditional character and, in the same order, its simplified one."""
+def _pairs() -> list[tuple[str, str]]:
     import opencc
 
     simplify = opencc.OpenCC("t2s").convert
     found = [(mark, simplify(mark)) for mark in map(chr, range(0x3400, 0xA000))]
-    pairs = [(old, new) for old, new in found if old != new and len(new) == 1 and _is_in(new, "gbk")]
+    return [(old, new) for old, new in found if old != new and len(new) == 1 and _is_in(new, "gbk")]
+
+
+def draw_in_names() -> str:
+    """Return a line of the characters that are only traditional, and one of their simplified ones."""
+    pairs = [(old, new) for old, new in _pairs() if not _is_in(old, "gb2312")]
+    return "".join("".join(line) + "\n" for line in zip(*pairs, strict=True))
+
+
+def draw_traditional() -> str:
+    """Return the script that names each traditional character and, in the same order, its simplified one."""
+    pairs = _pairs()
     return (
         "/* Traditional characters and the simplified ones that they are found by; drawn from OpenCC"
         " (Apache-2.0). */\n"
@@ -56,6 +67,10 @@ def draw_syllables() -> str:
 
 
 if __name__ == "__main__":
-    for path, text in ((TRADITIONAL, draw_traditional()), (SYLLABLES, draw_syllables())):
+    for path, text in (
+        (TRADITIONAL, draw_traditional()),
+        (IN_NAMES, draw_in_names()),
+        (SYLLABLES, draw_syllables()),
+    ):
         path.write_text(text, encoding="utf-8")
         print(f"{path.relative_to(ROOT)}: {len(text.encode())} bytes")

@@ -15,6 +15,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import mask_digits
 from generator._internal.diff.redaction import HIDDEN, redact_text
 from generator._internal.diff.text_table import normalise_number
+from generator._internal.formats.cells.simplified import forms_of
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.item import Field
@@ -183,7 +184,8 @@ def quoted(books: Books, text: str, rows: Sequence[Row]) -> str:
 
 def _officers_names(books: Books) -> re.Pattern[str] | None:
     names = sorted({officer.name for officer in officers_of(books)}, reverse=True)
-    return re.compile("|".join(r"\W*".join(map(re.escape, name)) for name in names)) if names else None
+    spelt = (r"\W*".join(f"[{re.escape(forms_of(one))}]" for one in name) for name in names)
+    return re.compile("|".join(spelt)) if names else None
 
 
 def without_leaks(text: str) -> str:

@@ -13,6 +13,7 @@ from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.cells.normalise_label import without_brackets
+from generator._internal.formats.cells.simplified import simplified
 from generator._internal.system.lazy_regex import lazy_regex
 
 ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
@@ -34,7 +35,11 @@ _AFTER = lazy_regex(
 
 
 class Officer(NamedTuple):
-    """One post of one person, from ``start`` to ``end``; ``body`` is the roster's 组织, or SUPERVISION."""
+    """One post of one person, from ``start`` to ``end``; ``body`` is the roster's 组织, or SUPERVISION.
+
+    ``name`` is in simplified characters. Where an election ended the post, the roster may yet have it
+    ``listed_until`` a later day.
+    """
 
     name: str
     post: str
@@ -42,10 +47,15 @@ class Officer(NamedTuple):
     row: Row
     start: date
     end: date
+    listed_until: date = date.min
 
     def serves(self, day: date) -> bool:
         """Return whether the post is held on ``day``."""
         return self.start <= day <= self.end
+
+    def is_disputed(self, day: date) -> bool:
+        """Return whether the post is held on ``day`` by the roster, and not by an election's record."""
+        return self.end < day <= self.listed_until
 
 
 def officers_of(books: Books) -> Sequence[Officer]:
@@ -55,7 +65,7 @@ def officers_of(books: Books) -> Sequence[Officer]:
 
 def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
     """Return the posts held on ``day``, or ever, whose holder or a namesake ``text`` names or titles."""
-    spaced = text if text.isalpha() else unicodedata.normalize("NFKC", without_unseen(text))
+    spaced = simplified(text if text.isalpha() else unicodedata.normalize("NFKC", without_unseen(text)))
     joined = "".join(spaced.split())
     names = [
         name
@@ -118,11 +128,15 @@ def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_ge
     # A roster that was published later knows of the election.
     heads = (head for head in books.rows(ROSTER) if head.resource is officer.row.resource)
     is_newer = any((head.day("公布日") or date.min) >= day for head in heads)
-    return officer if is_newer else officer._replace(end=day - timedelta(days=1))
+    if is_newer:
+        return officer
+    is_replaced = is_head or any(officer.post.endswith(one.post) for one in winners if one.post not in _HEAD)
+    is_listed = officer.row.resource.item.name == ROSTER and (officer.row.day("届满日") or not is_replaced)
+    return officer._replace(end=day - timedelta(days=1), listed_until=officer.end if is_listed else date.min)
 
 
 def _name(row: Row) -> str:
-    return without_brackets(row.text("姓名"))[0]
+    return simplified(without_brackets(row.text("姓名"))[0])
 
 
 def _listed(books: Books, item: str, part: str) -> Iterator[Officer]:

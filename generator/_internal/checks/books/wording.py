@@ -8,6 +8,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.cells.simplified import simplified
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Months, days and quarters, which may stand between any two words that belong together.
@@ -41,6 +42,9 @@ _COST_PARTS = lazy_regex(
     "|[及和与、]?(?:(?<![清客货营])运费|(?<![年百])货款|工钱)"
 )
 _LEGAL_FORM = lazy_regex(r"(?:股份|有限|责任|集团|公司|专业|合作社|个体工商户|同志|先生|女士|师傅|老板)+$")
+# How builders are called in speech: 包工头赵三, 鑫源建司.
+_SPOKEN = lazy_regex("^包?工头(?=..)|(?<=..)(?:包工头|(?<!包)工头|建司|包工队)$")
+_IN_FULL = {"建司": "建筑公司", "包工队": "施工队"}
 _KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 # The trades in builders' names; those of BUILDING all mean the same.
 BUILDING = "建筑|建设|工程|施工"
@@ -164,8 +168,9 @@ def names_matter(text: str, name: str) -> bool:
 
 @lru_cache(maxsize=8_192)
 def party_of(name: str) -> str:
-    """Return a person's or firm's name without spaces, brackets, legal form and title."""
-    bare = re.sub(r"\W", "", _BRACKETS.sub("", plain(name)))
+    """Return a person's or firm's name without spaces, brackets, legal form and title, simplified."""
+    bare = re.sub(r"\W", "", _BRACKETS.sub("", simplified(plain(name))))
+    bare = _SPOKEN.sub(lambda word: _IN_FULL.get(word[0], ""), bare)
     return _LEGAL_FORM.sub("", bare) or bare
 
 

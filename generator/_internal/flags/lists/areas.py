@@ -16,7 +16,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.land.leases import leases_of
 from generator._internal.flags.lists.list_entries import Household, ListEntry, scheme_of, subsidy_lists
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
@@ -37,6 +37,8 @@ class _Year:
     def __init__(self, entries: Sequence[ListEntry], before: _Year | None) -> None:
         ordered = sorted(entries, key=attrgetter("quantity"))
         self.before = before
+        scheme = scheme_of(resource := ordered[0].resource)
+        self.title = translate_term(resource.item.schemes.get(scheme, scheme) or resource.item.title)
         self.entries = {entry.household: entry for entry in ordered}
         self.usual = ordered[(len(ordered) - 1) // 2].quantity
         self.high = max(self.usual, ordered[max(0, min(len(ordered) * 9 // 10, len(ordered) - 4))].quantity)
@@ -133,8 +135,9 @@ class GrowingArea(_AreaFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such household."""
-        if any(year.before is None for year in books.once(_newest_years)):
-            yield self.not_compared(books, _("按亩发的补贴只有一年的名单，没有往年的可比"))
+        for year in (one for one in books.once(_newest_years) if one.before is None):
+            reason = _("「{scheme}」只有一年按亩发的名单，没有往年的可比")
+            yield self.not_compared(books, reason.format(scheme=year.title))
         passed: _Passed = {}
         for year, run, excuse in self.runs(books):
             entry = run[0]

@@ -15,6 +15,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.formats.cells.simplified import simplified
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -37,11 +38,13 @@ _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 class Mention(NamedTuple):
     """The ``officer`` whom a text names, None if it gives only a post.
 
-    One who ``is_early`` took office later, and no record says who held it then.
+    One who ``is_early`` took office later, and no record says who held it then. One who ``is_disputed``
+    held it by the roster, and no longer by an election's record.
     """
 
     officer: Officer | None = None
     is_early: bool = False
+    is_disputed: bool = False
 
     @property
     def person(self) -> str:
@@ -56,6 +59,9 @@ class Mention(NamedTuple):
         text = _("{party}里有和{body}的一位成员相同的姓名或称呼，也可能只是同名。").format(
             party=party, body=body
         )
+        if self.is_disputed:
+            differ = _("按名册，这位成员那时还在任；按 {day} 的选举记录，已经不在任。两份记录不一致。")
+            return text + differ.format(day=self.officer.end + timedelta(days=1))
         early = _("这位成员本届从 {day} 起任职；上一届没有记录，不知道那时是否在任。")
         return text + (early.format(day=self.officer.start) if self.is_early else "")
 
@@ -73,6 +79,8 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
     named = officers_named(books, text, None)
     if serving := [officer for officer in named if officer.serves(day)]:
         return Mention(serving[0])
+    if disputed := [officer for officer in named if officer.is_disputed(day)]:
+        return Mention(disputed[0], is_disputed=True)
     known = {officer.body for officer in officers_of(books) if officer.start <= day}
     if early := [officer for officer in named if officer.body not in known]:
         return Mention(min(early, key=lambda officer: officer.start), is_early=True)
@@ -82,8 +90,8 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
 def may_name_officer(books: Books, party: str, day: date) -> bool:
     """Return whether a party has an officer's name within longer words; three characters are a person."""
     return any(
-        officer.name in words and officer.serves(day)
-        for words in _NAME_OR_WORDS.findall(party)
+        officer.name in words and (officer.serves(day) or officer.is_disputed(day))
+        for words in _NAME_OR_WORDS.findall(simplified(party))
         for officer in officers_of(books)
     )
 

@@ -18,6 +18,7 @@ from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, is_description, names_matter, party_of
+from generator._internal.flags.evidence.invoices import has_bill
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
 from generator._internal.flags.officers.mentions import (
@@ -153,7 +154,9 @@ class OfficerBuilder(RedFlag):
             payee = parties_of(books, entry).payee
             if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
                 is_large_gift = (
-                    entry.category not in PAY and entry.amount >= self.least and not entry.row.receipts
+                    entry.category not in PAY
+                    and entry.amount >= self.least
+                    and not has_bill(books, entry.row.receipts)
                 )
                 if is_large_gift and (given := mention_in(books, payee, entry.day, is_party=True)):
                     (repaid if given.officer else to_posts).append((entry.row, entry.amount))
@@ -184,7 +187,7 @@ class OfficerBuilder(RedFlag):
             if is_firm or not (is_expense or is_advance) or entry.amount >= self.passed_on:
                 key = next((key for _word, key in books.citations(entry.summary + entry.remark)), "")
                 yield _Job(mention, entry.row, entry.day, entry.amount, entry.summary, key)
-            elif entry.amount >= self.least and not entry.row.receipts:
+            elif entry.amount >= self.least and not has_bill(books, entry.row.receipts):
                 repaid.append((entry.row, entry.amount))
 
 
@@ -291,6 +294,7 @@ class OfficerOnWelfare(RedFlag):
         "写作「某某户」「某某一家」「某某之妻」的也算；姓名夹在别的字里的，列为没有比对。"
         "金额是这一户在各期名单上的合计。"
         "是否在任，按名单那一期的最后一天算；那时已经离任的不问。"
+        "选举以后，名册上的届满日还没有到，或者这个职务没有选出新人的，仍然要问，并写明两份记录不一致。"
     )
     why = N_("名单由村里评议上报，干部容易把自己写进去。")
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")

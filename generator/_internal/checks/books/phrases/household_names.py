@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.formats.cells.simplified import simplified
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NUMBER = r"[\d一二两三四五六七八九十]+"
@@ -21,6 +22,7 @@ _LONGEST_NAME, _LONGEST_PIECE = 3, 6
 
 def head_of(name: str) -> str:
     """Return the person of 冯国栋户, 冯国栋一家, 冯国栋等3人 or 户主冯国栋; any other name as compared."""
+    name = simplified(name)
     if len(name) <= _LONGEST_NAME and name.isalpha() and name[-1] not in "户等":
         return name
     found = _HOUSEHOLD.fullmatch(bare := party_of(name).removeprefix("户主"))
@@ -29,7 +31,7 @@ def head_of(name: str) -> str:
 
 def kin_of(name: str) -> list[str]:
     """Return the persons whose relative ``name`` is said to be, in brackets too: 冯国栋之妻."""
-    pieces = (piece for piece in re.findall(r"\w+", plain(name)) if len(piece) > _LONGEST_NAME)
+    pieces = (piece for piece in re.findall(r"\w+", simplified(plain(name))) if len(piece) > _LONGEST_NAME)
     return [found[1] for piece in pieces if (found := _RELATIVE.fullmatch(piece))]
 
 
