@@ -83,6 +83,7 @@ _DATA_MODULES = {
     "git/commit_text.py",
     "history/corrections/changed_parties.py",
     "history/corrections/masked_corrections.py",
+    "history/corrections/moved_money.py",
     "history/corrections/published_corrections.py",
     "model/site.py",
     "model/surnames.py",

@@ -16,12 +16,12 @@ from generator._internal.messages import _
 from generator._internal.model.flag import NotCompared
 
 # Other red flags keep silent once one of these is filled in.
-_GROUNDS = (DECISION, "开标日")
+_DECIDED = (DECISION, "开标日")
 _FAR = timedelta(days=90)
 
 
 def passed_corrections(books: Books) -> Iterator[NotCompared]:
-    """Yield a note for each that changed a term or its grounds, and one that counts them all."""
+    """Yield a note for each that changed a term or how it was decided, and one that counts them all."""
     if not isinstance(books, CorrectedBooks) or not books.cases:
         return
     rules, rule = [kind.of(books.config) for kind in CORRECTION_FLAGS], LargeCorrection()
@@ -53,7 +53,7 @@ def _changes_terms(correction: Correction) -> bool:
         return False
     days = {field.name for field in item.all_fields if field.type == "date"}
     return any(
-        cell.column in _GROUNDS or (cell.column in days and _has_moved_far(cell))
+        cell.column in _DECIDED or (cell.column in days and _has_moved_far(cell))
         for table in correction.changes.tables
         for row in table.entered.changed
         for cell in changed_cells(row, table)
