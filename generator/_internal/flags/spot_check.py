@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.income.pay import counts_as_pay
 from generator._internal.flags.red_flag import title_with_amount
@@ -20,10 +21,12 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> str:
     """Return how many such payments there are and the largest of them; "" if there is none."""
     asked = {(row.stem, row.line) for flag in flags for row in flag.rows if row.item == LEDGER}
     linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
+    to_households = {entry for one in books.once(land_projects) for entry in one.paid}
     rest = [
         entry
         for entry in books.payments
         if entry not in linked
+        and entry not in to_households
         and (entry.row.resource.stem, entry.row.line) not in asked
         and not (has_pay_table and counts_as_pay(entry))
     ]

@@ -7,6 +7,7 @@ from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import NamedTuple
 
+from generator._internal.checks.books.phrases.party_cells import has_aside, holds_more
 from generator._internal.checks.books.wording import legal_person, party_of, plain
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -221,7 +222,7 @@ def may_be(named: str, name: str) -> bool:
     """Return whether ``name`` is the party ``named``, or of its kind where that is only 保险公司."""
     if trade := _trade_of(named, name):
         return bool(re.search(trade + _AFTER_TRADE, _as_supplier(re.sub(r"\([^()]*\)", "", plain(name)))))
-    return is_same(named, name)
+    return is_same(named, name) and not (has_aside(named, name) or has_aside(name, named))
 
 
 def _trade_of(named: str, name: str) -> str:
@@ -251,6 +252,8 @@ def is_other_seller(summary: str, payee: str, seller: str) -> bool:
 
 def is_shown_seller(summary: str, payee: str, seller: str) -> bool | None:
     """Return whether ``seller`` is whom a row names, in each place; None if it names nobody."""
+    if holds_more(payee, seller):
+        return False
     if is_named(summary, payee, seller):
         return True
     if not (sources := _sources(summary, payee)):

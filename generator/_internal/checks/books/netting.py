@@ -27,6 +27,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 DEPOSIT = affirmed("押金|保证金")
 _CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
+# These begin other words too, as in 冲洗 and 冲水厕所, so they count only before an income's own words.
+_BARE_VERB = lazy_regex(r"(?:^(?:调账\W?)?冲|^调[减出]|^[核扣]减)(?![销减回正账])")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
@@ -83,7 +85,7 @@ def net_entries(entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[Le
             is_taken, is_sure = _take_off(undo, _meant(undo, found[-_REACH:], keys, payee))
             if not is_sure and (is_taken or _is_correction(undo)):
                 unsure.append(entry)
-        if entry.amount > 0 and not (is_taken and _CORRECTS.search(entry.summary)):
+        if entry.amount > 0 and not (is_taken and (_CORRECTS.search(entry.summary) or _bare_verb(entry))):
             found.append(replace(entry))
         elif not is_taken and not _MISTAKE.search(entry.summary):
             found.append(replace(entry, amount=-entry.amount, is_income=not entry.is_income))
@@ -103,13 +105,26 @@ def _as_undoing(entry: LedgerEntry) -> LedgerEntry | None:
         if not subject_of(words):
             words = _UNDELIVERED.sub("", entry.remark).replace("部分", "")
         return None if DEPOSIT.search(words) else replace(entry, summary=f"退回{words}")
-    if entry.amount < 0 or _says_undone(entry.summary):
+    if entry.amount < 0 or _says_undone(entry.summary) or _bare_verb(entry):
         return entry
     if not entry.is_income and _PAID_BACK.match(entry.summary):
         return _as_undoing(replace(entry, summary=_PAID_BACK.sub("退还", entry.summary)))
     if entry.remark and _REFUND_NOTE.match(entry.remark) and _says_undone(entry.remark):
         return replace(entry, summary=entry.remark, remark=entry.summary)
     return None
+
+
+def _bare_verb(entry: LedgerEntry) -> str:
+    """Return the 冲 or 调减 with which an expense begins, if nothing else says that it takes money back."""
+    match = None if entry.is_income or entry.amount < 0 else _BARE_VERB.match(entry.summary)
+    return match[0] if match and not _says_undone(entry.summary) else ""
+
+
+def _only_repeats(words: str, verb: str, summary: str) -> bool:
+    """Return whether ``words`` only repeat ``summary`` after a ``verb`` that is no part of it."""
+    rest = words.removeprefix(plain(verb))
+    subject = subject_of(_NO_SUBJECT.sub("", rest).replace("收入", ""))
+    return set(subject) <= set(summary) and verb[-1] not in summary and not LENT.search(summary)
 
 
 def _is_correction(undo: LedgerEntry) -> bool:
@@ -134,6 +149,9 @@ def _meant(
     words, side = pairs_of(subject), undo.is_income == (undo.amount < 0)
     earlier = [one for one in earlier if one.is_income == side and one.amount]
     vouched = _vouched(undo, named, words, earlier) if named.vouchers else []
+    if verb := _bare_verb(undo):
+        earlier = [one for one in vouched or earlier if _only_repeats(own.rest, verb, one.summary)]
+        vouched = earlier if vouched else []
     # A refund's months may be those that it is for, and a remark's day that of a meeting.
     is_bound = bool(own.times) and not REFUND.search(undo.summary)
     is_deposit, is_mistake = bool(DEPOSIT.search(subject)), bool(_MISTAKE.search(undo.summary))

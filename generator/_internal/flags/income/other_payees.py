@@ -14,6 +14,7 @@ from generator._internal.checks.books.named_party import (
 from generator._internal.checks.books.other_money import INPUTS
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.phrases.other_names import has_party, party_in
+from generator._internal.checks.books.phrases.party_cells import has_aside
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import Sameness, own_trades, same_party, sameness
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -38,7 +39,8 @@ class PaidToOther(RedFlag):
         "看摘要里「付」「给」后面的单位名称，或者工程名称前面三个字的人名；都看不出的不查。"
         "字号相同、名称里多了劳务、装饰、建材的是另一家；只差地名和「有限公司」之类的是同一家。"
         "列为没有比对的：摘要写着工资、材料、机械、税或设计监理费的，经财政所、银行或本村转付的，"
-        "工程表的备注里写到了收款方的，名称相近的，只凭金额对到工程上的，和超出「已付」又没有写项目号的。"
+        "工程表的备注里写到了收款方的，名称相近的，括号里另写着人或单位的，"
+        "只凭金额对到工程上的，和超出「已付」又没有写项目号的。"
         "没有写施工单位的不查。"
     )
     why = N_("表上写的是中选的单位，钱却给了别人，真正做的人可能是借了别人的资质。")
@@ -58,7 +60,7 @@ class PaidToOther(RedFlag):
             notes = plain("".join(map(kinds.note_of, link.rows)))
             for entry in link.all_entries:
                 payee = parties_of(books, entry).payee or party_in(entry.summary, *names)
-                if not payee or any(same_party(payee, one) and has_same_body(payee, one) for one in builders):
+                if not payee or any(_is_builder(payee, one) for one in builders):
                     continue
                 is_plain = all(_is_other_firm(payee, one) for one in builders)
                 is_passed_on = is_go_between(payee) or is_ours(books, payee) or party_of(payee) in notes
@@ -85,6 +87,10 @@ class PaidToOther(RedFlag):
                 )
         reason = _("有的工程款，收款方和施工单位写得不一样；可能是代付工资、材料款或转付，无法核对。")
         yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in doubtful])
+
+
+def _is_builder(payee: str, builder: str) -> bool:
+    return same_party(payee, builder) and has_same_body(payee, builder) and not has_aside(payee, builder)
 
 
 def _is_other_firm(payee: str, builder: str) -> bool:

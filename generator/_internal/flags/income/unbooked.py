@@ -15,7 +15,13 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
-from generator._internal.checks.books.other_money import most_by_year, most_towards, other_nature, years_of
+from generator._internal.checks.books.other_money import (
+    most_by_year,
+    most_towards,
+    other_nature,
+    side_money,
+    years_of,
+)
 from generator._internal.checks.books.paid_periods import LATE, Whose, is_households_part, whose_period
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import Passage, covered
@@ -24,6 +30,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books, months
 from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.counter_entries import counter_entries
 from generator._internal.flags.income.household_money import shares_against_ledger
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import (
@@ -72,6 +79,11 @@ class Unbooked(RedFlag):
             "这几种钱算进去了，却写着补交、欠、预交、跨年的租期或像是别的年份的数的，列为没有比对，并引出原话。"
         )
         loose = _("和表里的对方（拨款单位除外）另有往来、对不上哪一行的，也列为没有比对。")
+        loose += _(
+            "支出栏里只写着「冲」或「调减」和一笔收入的摘要或凭证号的，从那笔收入里减去。其余方向相反的钱，"
+            "写着它的编号或凭证号的，或者金额和其中一笔相同、又写着这件事或对方的，不论怎么措辞，都列为没有比对；"
+            "别的表里有的、押金，和表里写明已使用的拨款、捐款除外。对方一格里另写着别的人或单位的，也列为没有比对。"
+        )
         fees = _(
             "摘要末尾是别的费、经费或税的（如会务费、担保费），只是提到了这件事，不算，记在这种钱专用的类别里的除外。"
             "没有编号的几笔凑成一个数、类别或对方又不一样的，列为没有比对。"
@@ -139,22 +151,29 @@ class Unbooked(RedFlag):
         return ()
 
     def _refunds(self, books: Books) -> Iterator[NotCompared]:
-        """Yield a note on refunds that name the matter or party of a sum, and were taken off no entry."""
+        """Yield notes on refunds and other entries that may undo a sum, and were taken off no entry."""
         told = self._told_apart(books)
         refunds = [entry for entry in books.once(loose_refunds) if entry not in told]
         links = [one for one in books.once(all_links) if one.stated.kind in self.sums] if refunds else []
-        rows = [
-            (entry.row, entry.amount)
-            for entry in refunds
-            if any(_may_undo(books, entry, link) for link in links[:_MOST_READ])
-        ]
+        named = [one for one in refunds if any(_may_undo(books, one, link) for link in links[:_MOST_READ])]
         reason = _("账上有像是退款的钱，提到了表里的事或对方；看不出退的是哪一笔，没有从中减去。")
-        yield from self.unproved(books, reason, rows)
+        yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in named])
+        against: dict[Row, list[tuple[Row, Decimal]]] = {}
+        for entry, stated in books.once(counter_entries).items():
+            if stated.kind in self.sums and entry not in told and entry not in named:
+                against.setdefault(stated.row, []).append((entry.row, entry.amount))
+        reason = _(
+            "{row}的钱记了账，另有方向相反的钱写着它的编号或凭证号，或者金额相同、又写着这件事或对方；"
+            "看不出是不是把它冲回了，没有减去。"
+        )
+        for row, rows in against.items():
+            yield from self.unproved(books, reason.format(row=title_of_rows([row])), rows)
 
     def _loose_money(self, books: Books, short: Iterable[Link]) -> Iterator[NotCompared]:
         """Yield a note on the parties' other money. That of builders is named with what was overpaid."""
         named = {
             *books.once(loose_refunds),
+            *books.once(counter_entries),
             *self._told_apart(books),
             *(
                 entry
@@ -191,8 +210,11 @@ class Unbooked(RedFlag):
         for entry in _set_aside(books, link):
             aside.setdefault(_why_aside(stated, entry), []).append(entry)
         for why, own in aside.items():
+            # What was wholly reversed is told of with its reversal.
+            if not (rows := [entry.row for entry in own if why or entry.amount]):
+                continue
             said = _("{rows}像是提到了它，但{why}，没有算。") if why else _("{rows}像是提到了它，没有算。")
-            message += said.format(rows=title_of_rows([entry.row for entry in own]), why=why)
+            message += said.format(rows=title_of_rows(rows), why=why)
         if passing := _passing(books, link):
             said = _("{rows}和「分配到户」的数相同，当作了农户的钱，没有算。")
             message += said.format(rows=title_of_rows([entry.row for entry in passing]))
@@ -341,8 +363,11 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
 
 def _why_aside(stated: kinds.StatedSum, entry: LedgerEntry) -> str:
     """Return the word, the years or the time for which an entry does not count; "" if it is none of them."""
-    if word := other_nature(stated.kind, entry, stated.name + stated.row.text("指定用途")):
+    matter = stated.name + stated.row.text("指定用途")
+    if word := side_money(stated.kind, entry, matter):
         return _("写着「{word}」").format(word=word)
+    if other_nature(stated.kind, entry, matter):
+        return _("摘要末尾像是别的费或税")
     if entry.amount and not most_by_year(stated, entry):
         return _("读起来是 {years} 年的钱").format(years=_("、").join(map(str, sorted(years_of(entry)))))
     return _("记在这一期以前，读起来是别的期间的钱") if entry.day < stated.start else ""
@@ -508,8 +533,7 @@ class FundNotBooked(Unbooked):
         """Yield the missing sums, and name what was spent unstated or came short of the plan."""
         yield from super().find(books)
         reason = _("有的拨款或捐款表里还有结余，账上写着它的支出却比「使用」多，不知道钱还在不在。")
-        spent = (one for one in spent_unstated(books) if (one[0][1] or 0) >= self.least)
-        yield from self.unproved(books, reason, [row for rows in spent for row in rows])
+        yield from self.unproved(books, reason, self._spent_unstated(books))
         short: dict[tuple[str, str], tuple[Row, Decimal]] = {}
         for row in books.rows("operating_funds"):
             if row.text("来源") == "财政" and (planned := row.number("计划拨付")) is not None:
@@ -519,6 +543,13 @@ class FundNotBooked(Unbooked):
                     short[key] = first, gap
         reason = _("有的运转经费「实际到账」少于「计划拨付」，是还没有拨，还是拨了没有记，要问拨款单位。")
         yield from self.unproved(books, reason, [one for one in short.values() if one[1] >= self.least])
+
+    def _spent_unstated(self, books: Books) -> list[tuple[Row, Decimal | None]]:
+        return [row for rows in spent_unstated(books) if (rows[0][1] or 0) >= self.least for row in rows]
+
+    def _told_apart(self, books: Books) -> Collection[LedgerEntry]:
+        rows = {row for row, _amount in self._spent_unstated(books)}
+        return {entry for entry in (books.payments if rows else ()) if entry.row in rows}
 
 
 class ProjectPaymentNotBooked(Unbooked):

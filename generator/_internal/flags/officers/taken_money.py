@@ -6,11 +6,17 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.checks.books.officers import OFFICER_ITEMS, SUPERVISION, holders_of, officers_named
+from generator._internal.checks.books.officers import (
+    OFFICER_ITEMS,
+    SUPERVISION,
+    holders_of,
+    officers_named,
+    officers_of,
+)
 from generator._internal.checks.books.parties import parties_of, party_files
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import party_of
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.like_entries import said_of_like_entries, sought_for_debt
 from generator._internal.flags.officers.mentions import (
@@ -28,13 +34,16 @@ from generator._internal.flags.payments.paid_back import OWED_TO_US
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _TITLE = lazy_regex(
     "村?(?:委会|党?总?支部|党总支|监委会?|妇女|妇联|合作社)?副?兼?"
     "(?:主任|书记|支书|会计|出纳|文书|报账员|理事长|委员)|同意|已审|代签"
 )
+_VERDICT = lazy_regex("同意|已|代签")
 _BETWEEN = lazy_regex("[、，,；;/／]")
+_DITTO = lazy_regex(r"本人|自[己批审]|^同[上前左右]|同经办|^经办人?$|^\W+$")
 _MOST_TOLD = 8
 _Debt = tuple[Mention, Row, Decimal]
 
@@ -162,6 +171,7 @@ class HandlerApproves(RedFlag):
     rule = N_(
         "一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。"
         "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，只比字面。"
+        "一格里含着另一格的名字、又没有名册上的第二个人的，写着「本人」「同上」的，和审批人看不出是谁的，列为没有比对。"
         "经办人或审批人空着的那几笔，比不了。"
     )
     why = N_("自己经手、自己批准的钱，没有第二个人把关。")
@@ -181,18 +191,39 @@ class HandlerApproves(RedFlag):
             (a.entry.row.resource.path, a.entry.row.index) for a in books.once(advances_of) if a.left <= 0
         }
         found: dict[tuple[int, str], list[LedgerEntry]] = {}
+        unsure: list[tuple[Row, Decimal]] = []
         for entry in books.payments:
             _payee, handler, approver = parties_of(books, entry)
-            approvers = _persons(books, approver, entry.day) if handler else set()
-            is_alone = len(approvers) == 1 and approvers <= _persons(books, handler, entry.day)
-            if is_alone and (entry.row.resource.path, entry.row.index) not in settled:
+            if not (handler and approver) or (entry.row.resource.path, entry.row.index) in settled:
+                continue
+            handlers, approvers = (_persons(books, cell, entry.day) for cell in (handler, approver))
+            if len(approvers) == 1 and approvers <= handlers:
                 found.setdefault((entry.day.year, min(approvers)), []).append(entry)
+            elif _DITTO.search(handler) or not _has_second(books, handlers, approvers, approver):
+                unsure.append((entry.row, entry.amount))
+        reason = _("有的支出，看不出审批的是不是经办人以外的人：两格里有相同的名字，或者有一格没有写明是谁。")
+        yield from self.unproved(books, reason, unsure)
         for (year, _person), entries in found.items():
             total, rows = total_of(entries), [e.row for e in sorted(entries, key=lambda e: -e.amount)]
             message = _(
                 "{year} 年有 {count} 笔支出，共 {amount} 元，记下的经办人和审批人是同一个名字或称呼。"
             )
             yield self.flag(rows, total, message.format(year=year, count=len(rows), amount=money(total)))
+
+
+def _has_second(books: Books, handlers: set[str], approvers: set[str], cell: str) -> bool:
+    """Return whether an approver's ``cell`` plainly names somebody who is none of the ``handlers``."""
+    others = [one for one in approvers if not any(one in name or name in one for name in handlers)]
+    officers = books.once(_officers_names)
+    if any(name in one and name not in handlers for one in others for name in officers):
+        return True
+    if _DITTO.search(cell) or any(name in plain(cell) for name in handlers):
+        return False
+    return any(one[0] in SURNAMES or _TITLE.fullmatch(one) for one in others if not _VERDICT.match(one))
+
+
+def _officers_names(books: Books) -> set[str]:
+    return {party_of(officer.name) for officer in officers_of(books)}
 
 
 def _persons(books: Books, cell: str, day: date) -> set[str]:

@@ -26,6 +26,7 @@ from generator._internal.checks.books.wording import (
     subject_of,
 )
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.counter_entries import may_undo_proceeds
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
@@ -107,6 +108,7 @@ class SplitSpending(RedFlag):
         "又没有写不同月份、对不上别的表的，列为没有比对。"
         "一年内付给同一个收款方（不知道的，看摘要是否相同）三笔以上、每笔都在限额的八成到十成之间的，"
         "不论相隔多久，同样列出；报酬和按月的开支除外。"
+        "可能是把租金或处置收入冲回的支出不算，列在那笔收入的没有比对里。"
         "一笔支出冲销或退回了 1000 元以上（只看最大的 48 笔），一年内同一收款方或摘要相近的几笔较小的支出"
         "加起来正好是这个数，或者两个数都超过限额的，也列为没有比对。"
         "两笔相差不超过 1 元、像是重复报销的，两条规则都问。"
@@ -201,6 +203,7 @@ class SplitSpending(RedFlag):
                 least <= entry.amount
                 and self._may_be_part(entry)
                 and entry not in books.once(repaid_advances)
+                and not may_undo_proceeds(books, entry)
             ):
                 latest = range(len(chains))[: -NEIGHBOURS - 1 : -1]
                 near = (at for at in latest if (entry.day - chains[at][-1].day).days <= self.days)

@@ -26,6 +26,7 @@ from generator._internal.checks.books.phrases.written_sums import in_figures, su
 from generator._internal.checks.books.readings import LaterMeeting
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
+    are_alike,
     are_apart,
     is_opposite,
     matter_of,
@@ -70,7 +71,13 @@ def later_on(
     Only those before ``day`` can take it back, and only until another restores it.
     """
     topic = approval.text.partition(" / ")[0]
-    names = [*matter.names, topic] if _names(books, matter, topic) else matter.names
+    has_topic, is_keyed = _names(books, matter, topic), not matter.keys.isdisjoint(books.citations(topic))
+
+    def is_on(text: str) -> bool:
+        # Half of a topic such as 南岭林地发包 may be only what is done, to any other thing.
+        is_near = has_topic and (is_keyed or any(are_alike(text, name) for name in matter.names))
+        return any(names_matter(text, name) for name in (*matter.names, *([topic] if is_near else ())))
+
     found: list[LaterMeeting] = []
     for one in books.once(meetings_of):
         if not approval.days[0] < one.days[0] <= books.as_of:
@@ -81,7 +88,7 @@ def later_on(
             undoes_change
             or cited.intersection(approval.days)
             or matter.keys.intersection(books.citations(one.text))
-            or any(names_matter(part, name) for part in (one.text, *clauses_of(one.text)) for name in names)
+            or any(map(is_on, (one.text, *clauses_of(one.text))))
         ):
             continue
         if _RESTORING.search("。".join(one.sentences)) or (undoes_change and REVOCATION.search(one.text)):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.named_party import is_another, is_firm, is_go_between, payees_named
 from generator._internal.checks.books.newest_rows import NO_PARTY
+from generator._internal.checks.books.phrases.party_cells import holds_more
 from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.books.stated_sums import StatedSum
 from generator._internal.checks.books.wording import (
@@ -62,6 +63,8 @@ def other_party(stated: StatedSum, summary: str, payee: str) -> str:
     names = payees_named(named)
     if masked:
         return named if names and all(one[0] != own[0] and not is_firm(one) for one in names) else ""
+    if stated.kind is not kinds.GRANT and holds_more(payee, stated.party):
+        return payee
     if not names or own in plain(named if payee else summary):
         return ""
     # Whichever office grants the money, a treasury or a government hands it on.
