@@ -19,6 +19,7 @@ from generator._internal.bank.reconcile import reconciliations
 from generator._internal.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator._internal.checks.books.named_party import is_other_seller
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
+from generator._internal.flags.find_flags import village_flags
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
 from generator._internal.model.flag import Flag
@@ -327,6 +328,14 @@ def test_every_missing_or_invented_line_is_found_and_few_honest_ones_are_left(tm
     results = reconciliations(village.books())
     asked = {x for r in results for one in r.questions for match, _why in one.doubts for x in match}
     assert (left - planted).total() + len(asked) <= 0.02 * (len(truth.entries) + len(truth.moves))
+
+
+def test_a_flagged_line_of_the_bank_is_not_taken_for_the_ledger_s_row_of_that_number(tmp_path):
+    village = Village(tmp_path, *ENTRIES, end="2026-01")
+    village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", "-4321.09", "取现")])))
+
+    assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
+    assert "3 笔支出，共 4,662.40 元" in village_flags(village.books()).spot_check
 
 
 def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_only_explained(tmp_path):

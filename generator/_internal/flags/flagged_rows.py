@@ -142,12 +142,14 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
 
 def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:
     """Return the net entries among the rows of ``flag``, in their order."""
-    places = ((row.stem, row.line) for row in flag.rows if row.item == LEDGER)
+    places = ((row.file, row.line) for row in flag.rows if row.item == LEDGER)
     return [entry for place in places if (entry := books.once(_entries_by_place).get(place))]
 
 
 def _entries_by_place(books: Books) -> dict[tuple[str, int], LedgerEntry]:
-    return {(one.row.resource.stem, one.row.line): one for one in books.net_entries}
+    # A bank's statement has the item and the period of its ledger.
+    files = {resource.path: mask_digits(resource.path) for resource in books.resources(LEDGER)}
+    return {(files[one.row.resource.path], one.row.line): one for one in books.net_entries}
 
 
 def without_names_of(rows: Iterable[Row], message: str) -> str:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from decimal import Decimal
 
-from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import flagged_entries
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.income.pay import counts_as_pay
@@ -19,7 +20,7 @@ _MOST_NAMED = 20
 
 def spot_check(books: Books, flags: Iterable[Flag]) -> str:
     """Return how many such payments there are and the largest of them; "" if there is none."""
-    asked = {(row.stem, row.line) for flag in flags for row in flag.rows if row.item == LEDGER}
+    asked = {entry for flag in flags for entry in flagged_entries(flag, books)}
     linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
     to_households = {entry for one in books.once(land_projects) for entry in one.paid}
     rest = [
@@ -27,7 +28,7 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> str:
         for entry in books.payments
         if entry not in linked
         and entry not in to_households
-        and (entry.row.resource.stem, entry.row.line) not in asked
+        and entry not in asked
         and not (has_pay_table and counts_as_pay(entry))
     ]
     if not rest:
