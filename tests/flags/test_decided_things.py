@@ -20,6 +20,9 @@ PAID_FOR_LAMPS = [
     "付路灯安装调试费",
     "预付路灯定金",
     "付路灯货款",
+    "付路灯结算款",
+    "付路灯竣工结算尾款",
+    "付路灯质保金",
 ]
 
 
@@ -67,3 +70,12 @@ def test_a_flag_for_want_of_words_says_so_and_quotes_the_minutes(tmp_path):
     assert "没有找到同意这件事的字句" in flag.message
     assert LAMPS in flag.message
     assert "没有定" not in MeetingOnOtherMatter.title
+
+
+@pytest.mark.parametrize("part", ["进度款", "结算款", "决算款", "验收款", "质保金"])
+def test_each_stage_of_paying_for_works_is_found_in_their_meeting(tmp_path, part):
+    resolution = "同意维修二组水渠，预算48000元。"
+    flags, [note] = found(
+        tmp_path, (f"付二组水渠维修{part}", 15_105), resolution=resolution, topic="二组水渠维修"
+    )
+    assert flags == [] and resolution in note.reason
