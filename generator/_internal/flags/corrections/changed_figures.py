@@ -1,4 +1,4 @@
-"""Words the old and the new figures, days and decisions of a correction's rows."""
+"""Words the old and the new figures, days, categories and decisions of a correction's rows."""
 
 from __future__ import annotations
 
@@ -12,18 +12,19 @@ from generator._internal.history.corrections.moved_money import changed_cells
 from generator._internal.messages import _, translate_term
 
 DECISION = "决议"
+_ROLES = ("measure", "entity", "account", "category")
 _MOST_ROWS = 8
 
 
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
-    """Return the sentence on the largest changed rows; "" if none has a figure, or they are a list's."""
+    """Return the sentence on the largest changed rows; "" if none has such a cell, or they are a list's."""
     item = correction.subject.item
     if item is None or item.is_private or not any(one.entered.changed for one in correction.changes.tables):
         return ""
     names = {
         field.name
         for field in item.all_fields
-        if not field.privacy and (field.is_numeric or field.type == "date" or field.role == "measure")
+        if not field.privacy and (field.is_numeric or field.type == "date" or field.role in _ROLES)
     } | {DECISION}
     said = []
     for table in books.masked(correction).tables:

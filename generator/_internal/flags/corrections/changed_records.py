@@ -60,7 +60,9 @@ class ClosedPeriodChanged(CorrectionFlag):
 
     name, key, yields_to = "closed-period-changed", "closed", (VanishedRows, BackDatedRows)
     title = N_("后一期公开后改前一期")
-    question = N_("后面一期已经公开，前面一期又改了。后面各期的结余有没有跟着改？")
+    question = N_(
+        "后面一期已经公开，前面一期又改了。依据是什么？改了金额或账户的，后面各期的结余有没有跟着改？"
+    )
     rule = N_("后一期张贴以后改了前一期，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。")
     why = N_("很少有人回头看旧账，以后各期的结余却都跟着变。")
     innocent = N_("对账或审计时发现了以前抄错的数")
