@@ -26,6 +26,7 @@ from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
+from tests.support.flags.officers import parties, roster
 
 OPENING = 5_000_000
 ENTRIES = (
@@ -842,3 +843,25 @@ def test_money_that_went_out_and_came_back_is_named_though_it_is_called_a_revers
     [note] = (one for one in OnlyAtBank().find(village.books()) if one.amount)
 
     assert note.amount == 800 and "2026-01-12" in note.reason
+
+
+@pytest.mark.parametrize(("party", "is_said"), [("甲青松", True), (PERSON, False)])
+def test_a_bank_line_to_an_officers_name_says_so_without_the_name(village, party, is_said):
+    village.files |= roster()
+    moves = [*MOVES[:3], ("2026-01-23", -2750, f"转账@{party}"), ("2026-01-15", -4380, f"转账@{party}")]
+    village.bring(export(export_rows(OPENING, moves)))
+
+    found = list(OnlyAtBank().find(village.books()))
+
+    [flag] = (one for one in found if isinstance(one, Flag))
+    notes = [one.amount for one in found if not isinstance(one, Flag) and "村干部" in one.reason]
+    assert ("村干部" in flag.message, notes) == (is_said, [2750] if is_said else [])
+    assert party not in repr(found)
+
+
+def test_a_stale_payee_of_october_casts_no_doubt_on_a_bank_line_of_january(tmp_path):
+    village = Village(tmp_path, *ENTRIES, end="2026-12")
+    village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", -4380, "转账")])))
+    books = books_of(tmp_path, village.files, private=parties("2026-10-11,招待费,2260,聚福酒楼,,"))
+
+    assert [one.caveat for one in village_flags(books).flags if one.name == OnlyAtBank.name] == [""]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from pathlib import Path
 
@@ -97,3 +98,10 @@ def test_the_report_counts_the_corrections_without_a_flag_and_its_command_lists_
 
     assert "2 处" in line
     assert cunwu(*command, cwd=root).stdout.count("抄错") == 2
+
+
+def test_no_flag_reaches_up_to_a_day_that_has_not_come(root: Path):
+    put(root, {"到期日": "2066-03-31", "单价": "2.00", "年租金": "40.00"}, "2026-10-02")
+    printed = cunwu("flags", "--format", "json", "--as-of", "2026-10-20", cwd=root).stdout
+
+    assert [one["day"] for one in json.loads(printed) if one["flag"] == "long-cheap-lease"] == ["2026-10-20"]

@@ -321,3 +321,24 @@ def test_small_corrections_of_one_record_are_added_up(root: Path):
 
     assert flag["flag"] == "repeated-correction" and "1,200.00" in flag["message"]
     assert flag["amount"] == "1200.00"
+
+
+def test_a_changed_category_is_named_with_the_old_one(root: Path):
+    correct(root, PAPER, PIPES.replace("维修养护", "办公费"), message=REASON)
+    (flag,) = api.flags(root)
+
+    assert "类别 维修养护 → 办公费" in flag["message"]
+
+
+def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: Path):
+    feast, payees = "2026-09-20,招待费,办公费,,860.00", "日期,摘要,金额,对方\n2026-09-20,招待费,860.00,周某\n"
+    put(root, PAPER, PIPES, feast)
+    written(root, f"content_private/{VILLAGE}/finance/2026-09.parties.csv", payees)
+    (flag,) = (one for one in listed(root) if one["flag"] == "hospitality")
+    said(root, "--ask", flag["id"], "--by", "审计", "--text", "招待了谁")
+    put(root, PAPER, PIPES, feast.replace("招待费", "会议费"))
+
+    (line,) = (one for one in said(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in one)
+
+    assert "现在不再出现" in line and "2026-09.parties.csv 里有对不上账的行" in line
+    assert not any(cause in line for cause in ("有错或者还缺", "暂不公开", "编号写错"))

@@ -47,6 +47,8 @@ from generator._internal.flags.unseen_records import (
     Unseen,
     missing_tables,
     months_named,
+    unfit_parties,
+    unread_parties,
     unseen_by,
     unused_parties,
     with_unseen,
@@ -107,7 +109,8 @@ class VillageFlags:
     ``facts`` are what the county's red flags compare, by their names, and what they could not see.
     ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
     red flags that broke. ``standing`` says by a flag's id what the records still show if it is gone.
-    ``spot_check`` names the payments that no flag asks about and no table accounts for.
+    ``spot_check`` names the payments that no flag asks about and no table accounts for. ``unfit`` names the
+    files of parties with lines that fit no row, as sentences.
     """
 
     flags: tuple[Flag, ...] = ()
@@ -117,6 +120,7 @@ class VillageFlags:
     failures: tuple[str, ...] = ()
     standing: Mapping[str, str] = field(default_factory=dict)
     spot_check: str = ""
+    unfit: tuple[str, ...] = ()
 
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
@@ -173,7 +177,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         _completed(one, red_flags[one.name], books) if isinstance(one, Flag) else one
         for one in _joined(found)
     ]
-    left_out = tuple(_left_out(books))
+    left_out, unfit = tuple(_left_out(books)), tuple(unfit_parties(books))
     flags = [one for one in found if isinstance(one, Flag)]
     rest = () if only_facts else _attempt("spot-check", lambda: [spot_check(books, flags)], failures)
     forget_tables()
@@ -182,6 +186,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         _finished(found, failures),
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
+        unfit=unfit,
         standing=standing,
         spot_check="".join(rest),
     )
@@ -322,7 +327,7 @@ def _left_out(books: Books) -> Iterator[str]:
         yield _("{village}缺 {months} 的账，没有比对").format(
             village=books.village.name, months=months_named(missing)
         )
-    yield from books.once(unused_parties)
+    yield from unread_parties(books)
     read = {books.package.publications_path, *(resource.path for resource in books.package.resources)}
     for file in sorted({finding.place.file for finding in books.package.findings if finding.is_error} - read):
         yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))

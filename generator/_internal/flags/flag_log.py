@@ -151,13 +151,14 @@ class GoneFlag(NamedTuple):
     """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look.
 
     It ``is_unsure`` while some of the village's tables cannot be compared. ``standing`` says what the
-    records still show of its matter.
+    records still show of its matter, and ``unfit`` which files of parties no longer fit the ledger.
     """
 
     id: str
     steps: tuple[Step, ...]
     is_unsure: bool = False
     standing: str = ""
+    unfit: str = ""
 
     @property
     def state(self) -> FlagState:
@@ -202,11 +203,9 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
-        return (
-            _("{said}。{standing}").format(said=self._said_of_state, standing=self.standing)
-            if self.standing
-            else self._said_of_state
-        )
+        if known := self.standing + self.unfit:
+            return _("{said}。{standing}").format(said=self._said_of_state, standing=known)
+        return self._said_of_state
 
     @property
     def _said_of_state(self) -> str:
@@ -222,9 +221,9 @@ class GoneFlag(NamedTuple):
         if self.is_closed:
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
         return _(
-            "疑点 {id} 现在不再出现，还没有了结：可能是那几行改了、删了，有了更新的表，表暂不公开，"
-            "或者编号写错了。答复和经过仍然保留，请看过再了结"
-        ).format(id=self.id)
+            "疑点 {id} 现在不再出现，还没有了结：可能是那几行改了、删了，有了更新的表{mistyped}。"
+            "答复和经过仍然保留，请看过再了结"
+        ).format(id=self.id, mistyped="" if self.matter else _("，或者编号写错了"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -289,12 +288,17 @@ class FlagLog:
         return ""
 
     def gone(
-        self, flags: Iterable[Flag], *, is_unsure: bool = False, standing: Mapping[str, str] | None = None
+        self,
+        flags: Iterable[Flag],
+        *,
+        is_unsure: bool = False,
+        standing: Mapping[str, str] | None = None,
+        unfit: Sequence[str] = (),
     ) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id for flag in flags}
         return [
-            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""))
+            GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), "".join(unfit))
             for name, steps in self.steps.items()
             if name not in raised
         ]

@@ -109,7 +109,7 @@ class FlagReport:
                 id=flag.id,
                 state=status.state.value,
                 age=status.age(self.found.as_of),
-                day=flag.day.isoformat(),
+                day=(flag.day if flag.is_dated else min(flag.day, self.found.as_of)).isoformat(),
                 dated=flag.is_dated,
                 village_name=names[flag.village],
                 title=_(red_flag.title),
@@ -180,11 +180,11 @@ class FlagReport:
             yield _("这里没有不公开的目录：名单和涉及个人的规则没有比对，也看不到谁答复过、了结过")
         for file in sorted({finding.place.file for finding in found.county.findings if finding.is_error}):
             yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))
-        left_out = [sentence for slug in found.villages for sentence in found.unseen(slug).left_out]
+        left_out = [said for one in map(found.unseen, found.villages) for said in (*one.left_out, *one.unfit)]
         shown = left_out if len(found.villages) == 1 else left_out[:_SHOWN_REASONS]
         yield from shown
         if rest := len(left_out) - len(shown):
-            yield _("另有 {count} 处有错或者还缺，没有比对；用 cunwu check 查看").format(count=rest)
+            yield _("另有 {count} 处没有比对；用 cunwu check 查看").format(count=rest)
         yield from found.problems
         if found.failures:
             yield _("程序出错 {count} 次，有的规则没有比对").format(count=len(found.failures))

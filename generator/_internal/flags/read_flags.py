@@ -90,10 +90,10 @@ class CountyFlags:
         flags = log.named((*own.flags, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
         notes = own.not_compared + others.not_compared
-        self._rest[slug] = _packed(VillageFlags((), notes, {}, own.left_out, spot_check=own.spot_check))
-        self.gone += (
-            (slug, gone) for gone in log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing)
-        )
+        rest = VillageFlags((), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit)
+        self._rest[slug] = _packed(rest)
+        gone = log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing, unfit=own.unfit)
+        self.gone += ((slug, one) for one in gone)
         self.problems += log.problems
 
 

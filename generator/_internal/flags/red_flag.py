@@ -46,7 +46,8 @@ class RedFlag(ABC):
     without the private content folder. It runs without the items that it ``also_reads``, and says so if
     one of them is held back, or one that is read with them (``items_read``).
     With ``looks_back``, a row is compared with at most so many earlier ones.
-    Only if it ``reads_parties`` do unused lines of payees make its flags uncertain.
+    Only if it ``reads_parties`` do unused lines of payees make its flags uncertain: those of any later
+    month, or only up to ``parties_ahead`` days after a flag's last table.
     """
 
     name: ClassVar[str]
@@ -61,6 +62,7 @@ class RedFlag(ABC):
     also_reads: ClassVar[tuple[str, ...]] = ()
     names_persons: ClassVar[bool] = False
     reads_parties: ClassVar[bool] = True
+    parties_ahead: ClassVar[int | None] = None
     looks_back: ClassVar[int] = 0
 
     # No dataclass: making sixty of those would delay every build that has a changed row.

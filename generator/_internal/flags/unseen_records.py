@@ -40,14 +40,22 @@ def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]
     }
 
 
+def unread_parties(books: Books) -> list[str]:
+    """Return a sentence for each file of parties that cannot be read."""
+    files = (file for file in books.once(party_files).values() if file.unfit is None)
+    return [_("{file} 没有读进来，没有比对").format(file=mask_digits(file.path)) for file in files]
+
+
+def unfit_parties(books: Books) -> list[str]:
+    """Return a sentence for each file of parties with lines that fit no row."""
+    said = _("{file} 里有对不上账的行，那些行没有用；账上那一笔改过或删了，或者这里写错了，就会这样。")
+    files = (file for file in books.once(party_files).values() if file.unfit)
+    return [said.format(file=mask_digits(file.path)) for file in files]
+
+
 def unused_parties(books: Books) -> list[str]:
     """Return a sentence for each file of parties that is not used in full; ask through ``books.once``."""
-    unread, unfit = _("{file} 没有读进来，没有比对"), _("{file} 里有对不上账的行，那些行没有用。")
-    return [
-        (unfit if file.unfit else unread).format(file=mask_digits(file.path))
-        for file in books.once(party_files).values()
-        if file.unfit != []
-    ]
+    return [*unread_parties(books), *unfit_parties(books)]
 
 
 class Unseen(NamedTuple):
@@ -95,5 +103,9 @@ def with_unseen(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
     if (unseen := unseen_by(red_flag, books)) is None:
         return flag
     tables = {(row.item, row.stem) for row in flag.rows}
-    starts = (one.period.start for one in books.package.resources if (one.item.name, one.stem) in tables)
-    return unseen.said_on(flag, min([flag.day, *starts]))
+    periods = [one.period for one in books.package.resources if (one.item.name, one.stem) in tables]
+    if red_flag.parties_ahead is not None:
+        last = max([flag.day, *(period.end for period in periods)])
+        read = (one for one in unseen.without_parties if (one.start - last).days <= red_flag.parties_ahead)
+        unseen = unseen._replace(without_parties=tuple(read))
+    return unseen.said_on(flag, min([flag.day, *(period.start for period in periods)]))

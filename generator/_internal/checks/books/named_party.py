@@ -64,6 +64,8 @@ _WITHOUT_FORM = lazy_regex(
     r"\w{2,}(?:文具|机电|建材|电器|电气|电脑|五金|商贸|贸易|农资|百货|家具|广告|图文|印务|印刷|机械|设备|管业|钢材|水泥|砂石"
     "|建筑|建设|装饰|园林|苗圃|科技|物流|运输|汽修|餐饮|宾馆|烟酒|粮油|药房|药业|种业|灯饰|门窗|线缆|实业|集团)"
 )
+# Where a firm sells, which its registered name does not say.
+_OUTLET = lazy_regex("(?<=..)(?:加油|营业[厅所]?|专卖|网点)$")
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
@@ -247,7 +249,29 @@ def is_named(summary: str, payee: str, name: str) -> bool:
 def is_other_seller(summary: str, payee: str, seller: str) -> bool:
     """Return whether a row names another firm; a person who is paid may have bought for the village."""
     is_business = is_firm(payee) or _WITHOUT_FORM.fullmatch(party_of(payee))
-    return names_another(summary, payee if is_business else "", seller)
+    firm = payee if is_business else ""
+    return names_another(summary, firm, seller) and not _is_shortened(summary, firm, seller)
+
+
+def _is_shortened(summary: str, payee: str, seller: str) -> bool:
+    """Return whether a row names ``seller`` by some of its characters in order, as 中石化加油站 does."""
+
+    def is_within(named: str) -> bool:
+        name, rest = _parts(named), iter(plain(seller))
+        own = "".join(name.places) + _OUTLET.sub("", name.body)
+        return len(own) > 1 and all(character in rest for character in own)
+
+    return all(any(map(is_within, names)) for names in _sources(summary, payee))
+
+
+def is_unlike_in_full(summary: str, payee: str, seller: str) -> bool:
+    """Return whether a row gives a firm's registered name, and ``seller`` has a like one that differs."""
+    names = (name for names in _sources(summary, payee) for name in names)
+    return (
+        any("有限" in name for name in names)
+        and is_unlike_seller(summary, payee, seller)
+        and not _is_shortened(summary, payee, seller)
+    )
 
 
 def is_shown_seller(summary: str, payee: str, seller: str) -> bool | None:

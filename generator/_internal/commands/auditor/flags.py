@@ -158,7 +158,6 @@ def _note(found: CountyFlags, step: Step) -> None:
     if flag:
         click.echo(f"{flag.message}\n{log.status(flag).title}")
     else:
-        is_unsure = bool(found.unseen(village.slug).left_out)
-        click.echo(
-            "\n".join(gone.sentence for gone in log.gone((), is_unsure=is_unsure) if gone.id == step.id)
-        )
+        unseen = found.unseen(village.slug)
+        gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)
+        click.echo("\n".join(one.sentence for one in gone if one.id == step.id))

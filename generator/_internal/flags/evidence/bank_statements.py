@@ -17,6 +17,8 @@ from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
+from generator._internal.checks.books.named_party import is_for_many
+from generator._internal.checks.books.officers import officers_named
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
@@ -32,6 +34,7 @@ _USUAL_DELAY = timedelta(days=15)
 class _BankFlag(RedFlag):
     kind = N_("账和银行对不上")
     needs = (LEDGER,)
+    parties_ahead = 1  # the next month, which may still book a line
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the flags of the months that have statements."""
@@ -130,6 +133,16 @@ def _said_of_equal(line: Line, other: Line) -> str:
     return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
 
 
+def _has_officer(books: Books, lines: Sequence[Line]) -> bool:
+    """Return whether the bank gives one of ``lines`` a party with an officer's name."""
+    return any(x.party and not x.row and officers_named(books, x.party, x.day) for x in lines)
+
+
+def _said_of_officer(books: Books, lines: Sequence[Line]) -> str:
+    said = _("对账单上的对方户名里，有和村干部相同的姓名；同名的不一定是本人。")
+    return said if _has_officer(books, lines) else ""
+
+
 def _row_of(books: Books, line: Line) -> FlaggedRow:
     """Return where a line of either side stands."""
     if line.row:
@@ -183,6 +196,8 @@ class OnlyAtBank(_BankFlag):
     rule = N_(
         "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条。"
         "有说明而正好相抵的几笔、写着冲正的一出一进、只是金额相同而还没有人确认的，列为没有比对。有人确认过的不问。"
+        "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是报酬的，列为没有比对。"
+        "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
@@ -232,6 +247,7 @@ class OnlyAtBank(_BankFlag):
                     message += _said_of_equal(lines[0], equal)
                     lines.append(equal)
                 message += "" if _is_next_month(result, equal) else said
+                message += _said_of_officer(books, lines)
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(_row_of(books, line) for line in lines)
                 yield Flag(
@@ -251,6 +267,13 @@ class OnlyAtBank(_BankFlag):
         if doubts := list(dict.fromkeys(match for one in questions for match, _why in one.doubts)):
             reason = _("有 {count} 处和银行只是金额相同，还没有人确认，见调节表。")
             yield self.on_matches(books, reason.format(count=len(doubts)), doubts)
+        if own := [
+            match
+            for match in dict.fromkeys((*doubts, *_unproved(results)))
+            if _has_officer(books, match) and any(x.row and not is_for_many(x.text) for x in match)
+        ]:
+            reason = _("有的账只凭金额和银行对上，而对账单上的对方户名里有和村干部相同的姓名。")
+            yield self.on_matches(books, reason, own)
         at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
         if undone := [match for match in at_bank if match[0].account == match[-1].account]:
             reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
@@ -303,7 +326,7 @@ class OnlyInLedger(_BankFlag):
                     side=side_of(line),
                 )
                 equal = _equal_to(books, result, line)
-                message += _said_of_equal(line, equal) if equal else ""
+                message += _said_of_equal(line, equal) + _said_of_officer(books, [equal]) if equal else ""
                 if not is_sure:
                     message += _("下个月的对账单还没有交来，可能在那里。")
                 elif not _is_next_month(result, equal):

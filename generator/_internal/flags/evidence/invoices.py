@@ -11,7 +11,7 @@ from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
-from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_seller
+from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_in_full
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.parties import is_ours, may_be_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -357,14 +357,17 @@ class InvoiceOtherSeller(RedFlag):
     title = N_("发票不是收款的那一家开的")
     question = N_("付给这一家的钱，为什么用别家的发票？")
     rule = N_(
-        "账上的对方或摘要写明了一家单位，所附发票的销售方不是它，或者地名、行业、组织形式不一样。二维码里没有销售方，只有照片的不比。"
-        "「晨光文具」这样以行业结尾的简称也算单位。列为没有比对的：收款方是个人或看不出是单位的，账上没有写收款方的，"
+        "账上的对方或摘要写明了一家单位，所附发票的销售方明显不是它；或者写的是带「有限」的全称，"
+        "而地名、字号、行业不一样。二维码里没有销售方，只有照片的不比。"
+        "「晨光文具」这样以行业结尾的简称也算单位。列为没有比对的：简称和销售方只是相像的，"
+        "账上名称的字依次都在销售方名称里的，收款方是个人或看不出是单位的，账上没有写收款方的，"
         "销售方的整个名称是税务、财政、银行这类代开、代收单位的。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
     look_at = N_("发票上的销售方和货物，银行回单上的收款人。")
     needs = (LEDGER,)
+    parties_ahead = 0
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -380,7 +383,7 @@ class InvoiceOtherSeller(RedFlag):
                 message = _("尾号 {number} 的发票，销售方不是账上写的那一家。")
                 yield self.flag([entry.row], entry.amount, message.format(number=other.short_number))
             elif other := next(
-                (i for i in one.invoices if is_unlike_seller(entry.summary, payee, i.seller)), None
+                (i for i in one.invoices if is_unlike_in_full(entry.summary, payee, i.seller)), None
             ):
                 message = _("尾号 {number} 的发票，销售方和账上写的名称不完全一样，可能是另一家。")
                 yield self.flag(

@@ -110,6 +110,7 @@ class Hospitality(RedFlag):
     innocent = N_("给防汛抢险的人管饭。")
     look_at = N_("菜单或购物小票、用餐人的名单，那一天村里有什么事。")
     needs = (LEDGER,)
+    parties_ahead = 0
 
     least: Decimal = Decimal(50)
     most: Decimal = Decimal(5000)

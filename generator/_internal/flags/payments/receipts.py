@@ -36,6 +36,9 @@ _NEEDS_NONE = affirmed("利息|手续费|分红|[还偿].*[借贷]|预支|暂借
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
 _HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
+_UTILITY = affirmed(
+    "电费|水费|话费|燃气费|宽带|网络?费|通[讯信]费|短信(?:服务)?费|账户\\w{0,2}费|网银\\w{0,2}费"
+)
 # The days within which a ledger's last receipts may still be scanned: several, or a single one.
 _SCANNED_WITHIN, _ONE_SCANNED_WITHIN = 60, 14
 
@@ -237,12 +240,14 @@ class NoReceipt(RedFlag):
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
+        "别的月份也付的小额水电费、话费、网费和银行的收费，列为没有比对。"
         "只附了照片、合同、清单、回单之类的（看说明的字面），算没有附；当月多数都是这样的，列为没有比对。"
     )
     why = N_("平时都附票据的村，偏偏没有票据的那一笔，可能是凭白条入的账。")
     innocent = N_("农户开不出发票；票据还没有扫描。")
     look_at = N_("记账凭证后面贴的是什么：发票、收据还是白条，有没有收款人签字。")
     needs = (LEDGER,)
+    parties_ahead = 0
 
     least: Decimal = Decimal(200)
     large: Decimal = Decimal(5000)
@@ -252,6 +257,7 @@ class NoReceipt(RedFlag):
         backed = books.once(_backed)
         excused: list[tuple[Row, Decimal]] = []
         papered: list[tuple[Row, Decimal]] = []
+        bills: list[tuple[Row, Decimal]] = []
         for period, entries in groupby(books.payments if backed else (), key=lambda e: e.row.resource.period):
             month = list(entries)
             having = [entry for entry in month if entry in backed]
@@ -275,6 +281,8 @@ class NoReceipt(RedFlag):
                 excused += (
                     (e.row, e.amount) for e in bare if e.amount > 10 * self.least and e not in lacking
                 )
+            bills += ((entry.row, entry.amount) for entry in lacking if self._is_small_bill(books, entry))
+            lacking = [entry for entry in lacking if not self._is_small_bill(books, entry)]
             if not lacking:
                 continue
             unbacked = [(entry.row, entry.amount) for entry in lacking]
@@ -307,6 +315,12 @@ class NoReceipt(RedFlag):
         yield from self.unproved(books, reason, excused)
         reason = _("有的支出附的文件，按说明是照片、合同、清单之类，看不出有没有发票或收据。")
         yield from self.unproved(books, reason, papered)
+        reason = _("有的小额支出没有附票据，摘要写着水电费、话费之类，别的月份也付过。")
+        yield from self.unproved(books, reason, bills)
+
+    def _is_small_bill(self, books: Books, entry: LedgerEntry) -> bool:
+        kind = _UTILITY.search(entry.summary) if entry.amount <= 10 * self.least else None
+        return kind is not None and len(books.once(_billed_months)[kind[0]]) > 1
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
         if entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary):
@@ -322,6 +336,15 @@ class NoReceipt(RedFlag):
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
         is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(words)
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
+
+
+def _billed_months(books: Books) -> dict[str, set[date]]:
+    """Return the months in which each kind of utility was paid."""
+    months: dict[str, set[date]] = {}
+    for entry in books.payments:
+        if kind := _UTILITY.search(entry.summary):
+            months.setdefault(kind[0], set()).add(entry.day.replace(day=1))
+    return months
 
 
 def _is_to_supplier(books: Books, entry: LedgerEntry) -> bool:

@@ -121,7 +121,10 @@ def gather_worklist(
         raised = own.log.named([*own.found.flags, *flags.get(slug, ())])
         worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
         worklist.not_compared[slug] = (*own.found.not_compared, *notes.get(slug, ()))
-        if gone := own.log.gone(raised, is_unsure=bool(own.found.left_out), standing=own.found.standing):
+        found = own.found
+        if gone := own.log.gone(
+            raised, is_unsure=bool(found.left_out), standing=found.standing, unfit=found.unfit
+        ):
             worklist.gone[slug] = gone
     worklist.questions.sort(key=lambda question: by_money(question.flag))
     return replace(worklist, notices=_notices(worklist, config, together))

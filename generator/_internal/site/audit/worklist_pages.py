@@ -232,7 +232,9 @@ class WorklistPages:
         view = VillageView(
             _("{village}要问的事").format(village=village.name),
             [self._views.detail(question) for question in own],
-            notices=(*examined.log.problems, *examined.found.left_out) if examined else (),
+            notices=(*examined.log.problems, *examined.found.left_out, *examined.found.unfit)
+            if examined
+            else (),
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
             spot_check=examined.found.spot_check if examined else "",
