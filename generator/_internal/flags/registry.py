@@ -26,6 +26,7 @@ from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.payments.transfers import TransferUnmatched
 from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.works.auction_ends import AuctionWithoutContract, LetToOther
 from generator._internal.flags.works.better_offers import BetterOfferLost, LetBelowOffer
 from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
@@ -66,6 +67,8 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     SoleValidOffer,
     BetterOfferLost,
     LetBelowOffer,
+    LetToOther,
+    AuctionWithoutContract,
     StartBeforeTender,
     BuilderNotWinner,
     PaidToOther,

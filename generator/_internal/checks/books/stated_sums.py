@@ -104,7 +104,7 @@ def _of_period(
 ) -> StatedSum:
     """Return what ``row`` states of its own period. A yearly table is drawn up while its year runs."""
     period, item = row.resource.period, row.resource.item
-    stated_on, until = books.once(_posting_days).get((item.name, row.resource.stem)), period.end
+    stated_on, until = books.once(posting_days).get((item.name, row.resource.stem)), period.end
     if period.kind == "year":
         last = books.last_day if stated_on is None else stated_on.replace(day=1) - _DAY
         until = max(period.start, min(until, last))
@@ -118,7 +118,8 @@ def _of_period(
     return StatedSum(row, column, amount, kind, is_income, name, party, *span, key=key, stated_on=stated_on)
 
 
-def _posting_days(books: Books) -> Mapping[tuple[str, str], date]:
+def posting_days(books: Books) -> Mapping[tuple[str, str], date]:
+    """Return by item and stem the day on which a table was last reviewed or posted."""
     lines = books.package.publications
     days = ((line.reviewed_on or line.posted_from, line.item, line.stem) for line in lines)
     return {(item, stem): day for day, item, stem in sorted(one for one in days if one[0]) if day}

@@ -6,13 +6,12 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.newest_rows import newest_rows
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import names_matter, party_of, plain
+from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.works.auctions import auctions_of, yearly_rent
 from generator._internal.flags.works.projects import offers_of, side_of
 from generator._internal.flags.works.tenders import WITHDRAWN
 from generator._internal.messages import N_, _
@@ -20,7 +19,6 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_YEAR = 365
 _NOT_BY_PRICE = affirmed("综合|[评打得]分|评审|合理低价|平均|基准价|投票|票决|抽签|摇号")
 _TIE = lazy_regex("(?:相同|同价|并列|一样)[^。；;]*")
 # Remarks that only repeat the result, or say how high the price is: the figures show that.
@@ -109,15 +107,13 @@ class LetBelowOffer(RedFlag):
     innocent = N_("中选价是整个租期的，合同价是一年的；面积比公告的少；中选的人放弃了，由下一家递补。")
     look_at = N_("把合同和公告、中选人的报价对一遍。")
     needs = ("tenders",)
-    also_reads = ("contracts",)
+    also_reads = ("contracts", "assets")
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such tender, and name the leases whose rent is below it."""
         lower: list[tuple[Row, Decimal | None]] = []
-        for tender in books.rows("tenders"):
-            side, offered = side_of(books, tender), tender.number("中选价")
-            if not side.is_let or not offered:
-                continue
+        for auction in books.once(auctions_of):
+            tender, side, offered = auction.tender, auction.side, auction.price
             if (agreed := tender.number("合同价")) and agreed < offered:
                 message = _("「{name}」以 {offered} 元中选，合同价 {agreed} 元，少 {less} 元。").format(
                     name=tender.text("项目"),
@@ -127,27 +123,11 @@ class LetBelowOffer(RedFlag):
                 )
                 yield self.flag([tender], offered - agreed, message + side.note, is_likely=side.is_guessed)
                 continue
-            leases = [row for row in newest_rows(books, "contracts") if _is_lease_of(tender, row)]
-            rent = sum((row.number("年租金") or ZERO for row in leases), ZERO)
-            if 0 < rent < offered and abs(sum(map(_whole_rent, leases)) - offered) >= 1:
-                lower += [(tender, offered - rent), *((row, None) for row in leases)]
+            if auction.is_rent_lower:
+                leases = auction.leases
+                lower += [(tender, offered - yearly_rent(leases)), *((row, None) for row in leases)]
         reason = _("合同表里的年租金低于招标记录的中选价，看不出中选价是按几年算的。")
         yield from self.unproved(books, reason, lower)
-
-
-def _is_lease_of(tender: Row, row: Row) -> bool:
-    signed, opened = row.day("签订日") or row.day("开始日"), tender.day("开标日")
-    return (
-        bool(signed and opened and 0 <= (signed - opened).days <= _YEAR)
-        and same_party(row.text("承包方"), tender.text("中选单位"))
-        and names_matter(tender.text("项目"), row.role("lead"))
-    )
-
-
-def _whole_rent(row: Row) -> Decimal:
-    start, end = row.day("开始日"), row.day("到期日")
-    years = round((end - start).days / _YEAR) if start and end else 1
-    return row.number("合同总额") or (row.number("年租金") or ZERO) * years
 
 
 def _better_offers(tender: Row, offers: Sequence[Row], *, is_let: bool) -> dict[Row, Decimal]:

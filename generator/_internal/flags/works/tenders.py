@@ -16,7 +16,7 @@ from generator._internal.checks.books.wording import plain
 from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
-from generator._internal.flags.works.projects import Project, Side, firm_name, offers_of, projects_of, side_of
+from generator._internal.flags.works.projects import Project, firm_name, offers_of, projects_of, side_of
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -196,8 +196,8 @@ class BuilderNotWinner(RedFlag):
     rule = N_(
         "工程表里的施工单位，不是这项工程任何一次招标的中选单位。空格和「有限公司」之类不算不同；"
         "字号相同的劳务、装饰、建材公司是另一家。写法不全一样、只是像同一家的，列为没有比对。"
-        "施工单位写着自建、村集体或待定的不查；招过标、又付了款的，列为没有比对。"
-        "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（竞价和写明是出租、出售的除外），没有写施工单位的不查。"
+        "施工单位空着或写着自建、村集体、待定的不查；招过标、又付了款的，列为没有比对。"
+        "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（出租、出售的除外）。"
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
@@ -211,8 +211,8 @@ class BuilderNotWinner(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project whose builder won none of its tenders."""
         joined = {tender for project in books.once(projects_of) for tender in project.tenders}
-        loose = (one for one in books.rows("tenders") if one not in joined and one.text("方式") != "竞价")
-        loose = (one for one in loose if side_of(books, one) != Side(is_let=True))
+        loose = (one for one in books.rows("tenders") if one not in joined)
+        loose = (one for one in loose if not side_of(books, one).is_let)
         reason = _("有的招标记录对不到工程表里的哪一项，施工单位、开工日和价款没有和它比对。")
         yield from self.unproved(books, reason, [(one, one.number("中选价")) for one in loose])
         for project in books.once(projects_of):
@@ -226,8 +226,8 @@ class BuilderNotWinner(RedFlag):
                 yield from self.unproved(books, reason, [(row, row.number("合同价"))])
                 continue
             if not project.builder:
-                if row.text("施工单位") and row.number("已付"):
-                    reason = _("工程有中选单位，也付了款，施工单位却写着自建、待定之类，不知道是谁做的。")
+                if row.number("已付"):
+                    reason = _("工程招过标、付了款，施工单位却空着或写着自建、待定之类，不知道是谁做的。")
                     yield from self.unproved(books, reason, [(row, row.number("已付"))])
                 continue
             if (is_explained := _is_change_explained(books, project)) is None:
