@@ -146,7 +146,8 @@ def test_equal_sums_of_two_tables_are_both_named_in_their_one_flag(tmp_path):
 
 def test_pay_of_an_unfinished_quarter_is_listed_as_not_compared(tmp_path):
     files = ledger("2026-10-20,村干部绩效奖,干部报酬,,9300") | {"cadre_pay/2026Q3.csv": pay(1)}
-    [note] = PayAboveTable().find(books_of(tmp_path, files))
+    [note, unpaid] = PayAboveTable().find(books_of(tmp_path, files))
+    assert unpaid.amount == 100
     assert note.amount == 9300 and "还没有过完" in note.reason and "第 3 行" in note.reason
 
 

@@ -91,7 +91,7 @@ def test_a_grant_that_left_the_account_and_is_shown_as_kept_is_named(tmp_path, u
 def test_a_gift_of_money_is_looked_for_whatever_its_unit(tmp_path, gift, count):
     row = {"收到日": "2026-01-15", "捐赠方": "远大公司", "款物": gift, "计量单位": "笔", "收到": 1}
     books = booked(tmp_path, table("donations/2026Q1", row, 折价=20000))
-    assert said(FundNotBooked(), books) == ["flag 20000"] * count
+    assert said(FundNotBooked(), books) == ["flag 20000" if count else "note 20000"]
 
 
 @pytest.mark.parametrize(

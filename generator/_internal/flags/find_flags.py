@@ -34,6 +34,7 @@ from generator._internal.flags.payee_notes import (
     with_payees_compared,
 )
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
+from generator._internal.flags.payments.near_rebookings import near_rebookings
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
@@ -205,6 +206,8 @@ def _unsure_reversals(books: Books) -> Iterator[NotCompared]:
         for row in (one.first, *one.again)
     ]
     yield from PaidTwice().unproved(books, reason, rows)
+    reason = _("有的支出冲销前后几天，另有一笔摘要不同、金额相近的，可能是它的重记；哪个摘要对，要看票据。")
+    yield from PaidTwice().unproved(books, reason, list(near_rebookings(books)))
 
 
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
@@ -11,13 +11,14 @@ from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.netting import DEPOSIT
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.references import reference_in, voucher_number
-from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MAY_CITE_VOUCHER = lazy_regex("记|凭证|[银现][收付]")
+_BAD_DEBT = lazy_regex("[坏呆][账帐]|核销.*(?:应收|欠|租|承包)|(?:应收|欠|租|承包).*核销")
 _FOR_SPENDING = (kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT)
 # How many booked entries with its key, voucher or amount one is compared with, so that time stays linear.
 _REACH = 40
@@ -53,6 +54,19 @@ def may_undo_proceeds(books: Books, entry: LedgerEntry) -> bool:
     """Return whether a payment is named as one that may take back a rent or a price, and so buys nothing."""
     stated = books.once(counter_entries).get(entry)
     return stated is not None and stated.kind in (kinds.RENT, kinds.SALE)
+
+
+def write_offs(books: Books, least: Decimal) -> Iterator[tuple[Row, Decimal | None]]:
+    """Yield the other payments that write money off, each with the rows that were paid as much before."""
+    for entry in (one for one in books.payments if one.amount >= least and _BAD_DEBT.search(one.summary)):
+        if entry not in books.once(counter_entries) and entry not in books.once(linked_entries):
+            yield entry.row, entry.amount
+            yield from (
+                (link.stated.row, None)
+                for link in books.once(all_links)
+                if link.stated.kind in (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
+                and any(one.amount == entry.amount and one.day <= entry.day for one in link.entries)
+            )
 
 
 def _vouched(entry: LedgerEntry, index: Mapping[object, _Booked]) -> kinds.StatedSum | None:

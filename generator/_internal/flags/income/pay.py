@@ -118,6 +118,9 @@ class PayAboveTable(RedFlag):
                 yield self.not_compared(books, reason + where, netted)
             elif not excess:
                 yield from self._of_other_times(books, period, entries[period])
+        short = [(rows[0], -over[period]) for period, rows in tables.items() if -over[period] >= self.least]
+        reason = _("有的报酬表合计比账上找到的多；可能还没有发、由乡镇直接发、记在别处，或者那一期的账不全。")
+        yield from self.unproved(books, reason, short)
 
     def _of_other_times(
         self, books: Books, period: Period, entries: Sequence[LedgerEntry]

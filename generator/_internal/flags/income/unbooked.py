@@ -30,7 +30,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books, months
 from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
-from generator._internal.flags.income.counter_entries import counter_entries
+from generator._internal.flags.income.counter_entries import counter_entries, write_offs
 from generator._internal.flags.income.household_money import shares_against_ledger
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import (
@@ -45,6 +45,7 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
+from generator._internal.flags.income.uncompared_rows import uncompared_rows
 from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -139,12 +140,22 @@ class Unbooked(RedFlag):
             unknown[_("分红账上少的钱，债权债务表里列为应付，当作了还没有发。")] = owed
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
+        yield from self._uncompared(books)
         short = (link for groups in matters.values() for group in groups for link in group)
         yield from self._loose_money(books, short)
         for reason, links in unknown.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("missing")))
         for reason, links in weak.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("booked")))
+
+    def _uncompared(self, books: Books) -> Iterator[NotCompared]:
+        """Yield a note for each reason for which rows' money is not held against the ledger."""
+        notes: dict[str, list[tuple[Row, Decimal]]] = {}
+        for reason, row, amount in (one for kind in self.sums for one in uncompared_rows(books, kind)):
+            if amount >= self.least:
+                notes.setdefault(reason, []).append((row, amount))
+        for reason, rows in notes.items():
+            yield from self.unproved(books, reason, rows)
 
     def _told_apart(self, books: Books) -> Collection[LedgerEntry]:
         """Return the entries that no link has, and that the red flag itself counts or names."""
@@ -225,9 +236,16 @@ class Unbooked(RedFlag):
             message += _("{entries}看不出是哪一行的，少的也可能是{rows}的。").format(
                 entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
-        message += _said_of_elsewhere(link, [*rivals, *(entry for own in aside.values() for entry in own)])
+        message += _said_of_elsewhere(
+            books, link, [*rivals, *(entry for own in aside.values() for entry in own)]
+        )
+        if transfers := _as_transfers(books, link):
+            said = _("{rows}像是提到了它，但记作内部转账，没有算。")
+            message += said.format(rows=title_of_rows([entry.row for entry in transfers]))
         beside = (
-            entry for own in (*aside.values(), passing, link.refused, rivals) for entry in own[:_MOST_ENTRIES]
+            entry
+            for own in (*aside.values(), passing, link.refused, rivals, transfers)
+            for entry in own[:_MOST_ENTRIES]
         )
         entries = dict.fromkeys((*link.entries, *beside))
         if stated.item == "debts":
@@ -312,13 +330,23 @@ def _said_of_refused(link: Link) -> str:
     return said.format(rows=title_of_rows([entry.row for entry in link.refused])) if link.refused else ""
 
 
-def _said_of_elsewhere(link: Link, told: Sequence[LedgerEntry]) -> str:
-    """Return which entries that name a sum went to other rows, less those that are ``told`` of already."""
-    if not (own := {e: one for e, one in link.elsewhere.items() if e not in told and e not in link.entries}):
-        return ""
-    return _("{entries}也写着这件事或它的对方，已经算给了{rows}。").format(
-        entries=title_of_rows([entry.row for entry in sorted(own, key=attrgetter("day", "row.index"))]),
-        rows=title_of_rows(list(dict.fromkeys(one.row for one in own.values()))),
+def _said_of_elsewhere(books: Books, link: Link, told: Sequence[LedgerEntry]) -> str:
+    """Return which entries went to other rows and have a sum's party, or like words and no other's key."""
+    found: dict[str, list[LedgerEntry]] = {}
+    for entry in sorted(link.elsewhere, key=attrgetter("day", "row.index")):
+        if entry in told or entry in link.entries:
+            continue
+        _has_key, has_party, _has_matter = _fit(books, link.stated, entry)
+        if has_party:
+            found.setdefault(_("{entries}写着这一行的对方，已经算给了{rows}。"), []).append(entry)
+        elif link.elsewhere[entry].key not in books.citations(entry.summary + entry.remark):
+            found.setdefault(_("{entries}和这件事或它的对方字面相近，已经算给了{rows}。"), []).append(entry)
+    return "".join(
+        said.format(
+            entries=title_of_rows([entry.row for entry in own]),
+            rows=title_of_rows(list(dict.fromkeys(link.elsewhere[entry].row for entry in own))),
+        )
+        for said, own in found.items()
     )
 
 
@@ -359,6 +387,23 @@ def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
         and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
     )
     return sorted(found, key=lambda entry: -entry.booked)
+
+
+def _as_transfers(books: Books, link: Link) -> list[LedgerEntry]:
+    """Return the transfers between accounts that cite a sum's key, or name it and have what it lacks."""
+    return [
+        entry
+        for entry in books.transfers[:_MOST_READ]
+        if any(
+            entry.is_income == one.is_income
+            and one.start - LATE <= entry.day <= one.end + LATE
+            and (
+                one.key in books.citations(entry.summary + entry.remark)
+                or (entry.amount == link.missing and names_matter(entry.summary, one.name))
+            )
+            for one in link.sums
+        )
+    ]
 
 
 def _why_aside(stated: kinds.StatedSum, entry: LedgerEntry) -> str:
@@ -443,7 +488,8 @@ class IncomeNotBooked(Unbooked):
         "租金和押金、别的年份的租金或旧欠记成一笔的，按写的分项算；没有写各是多少的，列为没有比对。"
         "金额相同、却写明是别的收入的（如保险赔款），不算找到。押金、利息、违约金、借款，写着合同号也不算；"
         "别的年份的租金，只在表里的数多于一年的租金、或者备注说含着它时才算。"
-        "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。「已收」空着的不查。"
+        "备注写着哪个月预收、而那个月的账不在这里的，也列为没有比对。"
+        "「已收」空着或比以前少的，处置收入空着或低于评估价的，和账上核销的坏账，列为没有比对。"
         "会议核销、减免了的应收款不提出。几张表同一时期少的数相同的，当作同一笔，只问一次。"
     )
     why = N_("收了租金不记账，账本自己照样是平的，只有和合同对照才看得出来。")
@@ -454,8 +500,10 @@ class IncomeNotBooked(Unbooked):
     sums = (kinds.RENT, kinds.RECEIVABLE, kinds.SALE)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield the missing sums, and name the entries that were taken for the rent of two years."""
+        """Yield the missing sums, and name write-offs and the entries taken for the rent of two years."""
         yield from super().find(books)
+        reason = _("账上有写着坏账、核销的支出，看不出核销的是不是表里算作已收的钱，没有从中减去。")
+        yield from self.unproved(books, reason, list(write_offs(books, self.least)))
         reason = _("账上同一笔钱，既算作了合同当年的「已收」，又算作了收回往年的欠款，不够两处的合计。")
         for rows, lacking in counted_twice(books):
             if lacking >= self.least:
@@ -471,7 +519,7 @@ class CompensationNotBooked(Unbooked):
     question = N_("少的补偿费现在存在哪个账户，或者付给了谁？")
     rule = N_(
         "征地补偿的「集体留用」，比公布前半年到公布后三个月账上找到的收入多 {least} 元以上。"
-        "以后的表里主体、项目、补偿种类和钱数都相同的一行，当作同一笔，不再查。写着由别处代管的，"
+        "以后的表里主体、项目、补偿种类和钱数都相同的一行，当作同一笔，列为没有比对。写着由别处代管的，"
         "要有会议记录印证，才不提出。"
         "「分配到户」的钱如数进了村里的账，最后一次收付两个月以后，付给农户的还少 {least} 元以上的，也要问；"
         "同一项目的各行合在一起比。没有找到付款、收的数和表对不上、账不全、写着还没有发的，和多付的，"
@@ -508,7 +556,8 @@ class FundNotBooked(Unbooked):
         "专项资金、运转经费、委托经费、救灾资金或捐款的本期收到数，"
         "比当期和前后各一个月账上找到的收入多 {least} 元以上。几张表写的是同一笔钱的，只问一次。"
         "写着「直接付给施工队」的，要有工程表或会议记录印证，才不提出。救灾款物这样写、又已用掉大半的，"
-        "列为没有比对。物资，和来源写着集体、其他的运转经费，不查。同一笔钱是指同一时期、少的数又相同；"
+        "列为没有比对。物资，和来源写着集体、其他的运转经费，不和账比；除了集体的，有钱数的列为没有比对。"
+        "同一笔钱是指同一时期、少的数又相同；"
         "编号、日期和金额都相同的行也只算一次。捐赠查以元、万元计的；按笔、份计而「款物」写的是钱的，查「折价」。"
         "把钱写成东西的，查不出来。"
         "表里还有结余，账上写着它的名称或编号的支出却比「使用」多的，列为没有比对；"

@@ -10,7 +10,7 @@ from generator._internal.checks.books.other_money import is_other_nature, years_
 from generator._internal.checks.books.phrases.named_months import with_full_years
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.stated_sums import RENT
-from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import (
     party_of,
     plain,
@@ -26,13 +26,16 @@ _YEAR = lazy_regex(r"20\d\d ?年")
 
 
 def why_unknown(books: Books, debt: Debt) -> str:
-    """Return why it cannot be told whether a debt is overdue, with places for its table and line."""
+    """Return why it cannot be told whether a debt is overdue, with places for table, line and days."""
     if debt.due is None:
         return _("「{table}」第 {line} 行有欠款，没有写哪天该交，不知道是否过期。")
     if is_shown_overdue(books, debt) or is_paid_in_time(books, debt):
         return ""
     since = reporting_day(debt.row.resource, books.as_of) + timedelta(1)
     if not books.covers(since, debt.due + timedelta(1)):
+        is_held = any(one.period.end > books.last_day for one in books.unusable(LEDGER))
+        if books.months and books.covers(since, books.last_day) and not is_held:
+            return _("「{table}」第 {line} 行的欠款 {due} 到期，账只到 {day}，不知道后来交了没有。")
         return _("「{table}」第 {line} 行的欠款在制表以后到期，那时的账不全，不知道交了没有。")
     if any(one.amount == debt.amount for one in _rents(books, debt, since)):
         return _("「{table}」第 {line} 行的欠款在制表以后到期，账上有一笔金额相同的租金，不能肯定是它。")

@@ -129,7 +129,9 @@ class UnpaidRent(RedFlag):
             if debt.due is not None and debt.due >= books.as_of:
                 continue
             if reason := doubt or why_unknown(books, debt):
-                reason = reason.format(table=debt.row.resource.title, line=debt.row.line)
+                reason = reason.format(
+                    table=debt.row.resource.title, line=debt.row.line, due=debt.due, day=books.last_day
+                )
                 yield self.not_compared(books, reason, debt.amount)
             elif debt.due is not None and not is_paid_in_time(books, debt):
                 key = debt.row.text("合同号")
