@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import logging
 import math
+import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from typing import Any
@@ -43,6 +44,8 @@ _FILLS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
 _STROKES = (b"S", b"s")
 _COLOURS = (b"g", b"rg", b"k", b"sc", b"scn")
 _MAX_SHAPES = 50_000
+# The widths of a font's characters, of which a few in a row may pass for the number of a card.
+_WIDTHS = re.compile(rb"\[ ?\d{1,4}(?:\.\d{1,8})?(?:[\s\[\]]{1,8}\d{1,4}(?:\.\d{1,8})?\b){11,}")
 # pypdf logs every oddity of a file to the terminal, values included.
 logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 
@@ -61,7 +64,7 @@ def read_pdf(
         raise  # a broken model is no fault of the file
     except Exception as error:  # pypdf may raise any exception on a broken file
         yield unreadable(ENCRYPTED if "crypt" in f"{type(error).__name__} {error}".lower() else DAMAGED)
-    yield from raw_runs(content)
+    yield from raw_runs(_WIDTHS.sub(b"[", content))
 
 
 def _document(
