@@ -11,10 +11,11 @@ from generator._internal.flags.income import unbooked
 from generator._internal.flags.income.overpaid import DebtDiffers
 from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.works.tenders import BuilderNotWinner
 from tests.support.flags import money_tables
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
-from tests.support.flags.registers import table
+from tests.support.flags.registers import table, tender
 
 POND = {"标的": "大堰塘", "承包方": "袁老大", "本年应收": 7200}
 PAID = table("contracts/2026", POND | {"已收": 7200, "欠收": 0})
@@ -23,7 +24,36 @@ TRACTOR = {"名称": "拖拉机", "原值": 9000, "使用状况": "已处置", "
 LAND = {f"land_compensation/2026-{day}.csv": money_tables.compensation() for day in ("03-10", "09-10")}
 CLAIM = {"种类": "其他债权", "对方": "川水商店", "事由": "垫付货款", "期初余额": 0, "本期减少": 0}
 GOODS = {"收到日": "2026-05-01", "捐赠方": "川水商店", "款物": "大米", "计量单位": "袋", "上期结存": 0}
+ARREARS = {"对方": "袁老大", "事由": "大堰塘承包费", "应收": 5000}
+COSTS = {"经费项目": "办公经费", "来源": "其他", "上期结转": 0, "计划拨付": 600, "使用": 0, "结余": 600}
+OWED = {"种类": "应付款", "对方": "全体成员", "事由": "2025年分红", "期初余额": 800, "本期增加": 0}
 CASES = {
+    "a contract without 已收": (
+        unbooked.IncomeNotBooked,
+        table("contracts/2026", POND | {"本年应收": "", "年租金": 7200, "欠收": 200}),
+        7000,
+    ),
+    "receipts that a later table lowers": (
+        unbooked.IncomeNotBooked,
+        table("receivables/2025", ARREARS | {"已收": 3000, "尚欠": 2000})
+        | table("receivables/2026", ARREARS | {"已收": 1000, "尚欠": 4000}),
+        2000,
+    ),
+    "running costs from elsewhere": (
+        unbooked.FundNotBooked,
+        table("operating_funds/2026Q2", COSTS | {"实际到账": 600}),
+        600,
+    ),
+    "a dividend that is no longer owed": (
+        DebtDiffers,
+        table("debts/2026Q2", OWED | {"本期减少": 800, "期末余额": 0}),
+        800,
+    ),
+    "tendered works without a builder": (
+        BuilderNotWinner,
+        table("projects/2026", ROAD | {"已付": 4000, "开标日": "2026-06-03"}) | tender(),
+        4000,
+    ),
     "pay that the ledger lacks": (PayAboveTable, {"cadre_pay/2026Q2.csv": money_tables.pay(30)}, 3000),
     "a new claim": (DebtDiffers, table("debts/2026Q2", CLAIM | {"本期增加": 700, "期末余额": 700}), 700),
     "a gift of goods": (
