@@ -865,3 +865,21 @@ def test_a_stale_payee_of_october_casts_no_doubt_on_a_bank_line_of_january(tmp_p
     books = books_of(tmp_path, village.files, private=parties("2026-10-11,招待费,2260,聚福酒楼,,"))
 
     assert [one.caveat for one in village_flags(books).flags if one.name == OnlyAtBank.name] == [""]
+
+
+def only_at_bank(village, *moves) -> list[str]:
+    village.bring(export(export_rows(OPENING, [*MOVES, *moves]), "查询日期：2026-01-01 至 2026-02-28"))
+    return [one.message for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)]
+
+
+def test_unbooked_interest_and_fees_are_given_by_direction(village):
+    moves = ("2026-01-24", 900, "结息"), ("2026-01-25", -870, "手续费"), ("2026-01-26", -20, "手续费")
+    (message,) = only_at_bank(village, *moves)
+
+    assert "收入 900.00 元" in message and "支出 890.00 元" in message and "1,790" not in message
+
+
+def test_an_unbooked_payment_and_an_unbooked_receipt_of_one_amount_mention_each_other(village):
+    paid, received = only_at_bank(village, ("2026-01-05", -20000, "转账"), ("2026-01-25", 20000, "转账"))
+
+    assert "2026-01-25" in paid and "2026-01-05" in received

@@ -133,6 +133,24 @@ def _said_of_equal(line: Line, other: Line) -> str:
     return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
 
 
+def _said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:
+    """Return that the bank moved the amount of ``line`` the other way too, if the ledger lacks that also."""
+    others = (x for x in books.once(_left_over)[result.entity].get(-line.amount, ()) if not x.row)
+    if (other := min(others, key=lambda x: abs(x.day - line.day), default=None)) is None:
+        return ""
+    said = _("对账单上 {day} 有金额相同、方向相反的一笔，账上也没有；看不出是不是同一笔钱的一出一进。")
+    return said.format(day=other.day)
+
+
+def _by_direction(lines: Sequence[Line]) -> str:
+    """Return how much ``lines`` brought in and how much they took out."""
+    sums = (
+        (_("收入 {amount} 元"), sum((x.amount for x in lines if x.amount > 0), Decimal(0))),
+        (_("支出 {amount} 元"), sum((-x.amount for x in lines if x.amount < 0), Decimal(0))),
+    )
+    return _("，").join(said.format(amount=money(amount)) for said, amount in sums if amount)
+
+
 def _has_officer(books: Books, lines: Sequence[Line]) -> bool:
     """Return whether the bank gives one of ``lines`` a party with an officer's name."""
     return any(x.party and not x.row and officers_named(books, x.party, x.day) for x in lines)
@@ -194,7 +212,7 @@ class OnlyAtBank(_BankFlag):
     title = N_("银行有，账上没有")
     question = N_("银行的这一笔，为什么没有记账？")
     rule = N_(
-        "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条。"
+        "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条，收入和支出分开写。"
         "有说明而正好相抵的几笔、写着冲正的一出一进、只是金额相同而还没有人确认的，列为没有比对。有人确认过的不问。"
         "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是报酬的，列为没有比对。"
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
@@ -231,7 +249,7 @@ class OnlyAtBank(_BankFlag):
                 lines = [item.line for item in group]
                 amount = sum((abs(line.amount) for line in lines[1:]), abs(lines[0].amount))
                 message = (
-                    _("{entity}的账户 {month}有 {count} 笔手续费、利息，共 {amount} 元，账上没有。")
+                    _("{entity}的账户 {month}有 {count} 笔手续费、利息，账上没有：{sums}。")
                     if group is charges
                     else _("{entity}的账户 {day} 有一笔 {amount} 元：{side}。")
                 ).format(
@@ -241,12 +259,14 @@ class OnlyAtBank(_BankFlag):
                     count=len(lines),
                     amount=money(amount),
                     side=side_of(lines[0]),
+                    sums=_by_direction(lines),
                 )
                 said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
                 if equal := _equal_to(books, result, lines[0]):
                     message += _said_of_equal(lines[0], equal)
                     lines.append(equal)
                 message += "" if _is_next_month(result, equal) else said
+                message += "" if group is charges else _said_of_opposite(books, result, lines[0])
                 message += _said_of_officer(books, lines)
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(_row_of(books, line) for line in lines)
