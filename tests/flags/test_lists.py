@@ -182,3 +182,62 @@ def test_two_rows_of_one_list_are_named_under_one_title(tmp_path):
     books = books_of(tmp_path, {}, private=farmland("一组,向某子,4.15", "一组,向某子,4.15"))
     [flag] = (one for one in ListedTwice().find(books) if not isinstance(one, NotCompared))
     assert "」第 2、3 行的户主同名" in flag.message
+
+
+def welfare(kind: str, *rows: tuple[int, int]) -> dict[str, str]:
+    """Return a list that pays for three months; a row is its persons and its money a month."""
+    cells = (
+        {"户主": f"田某{name}", "保障人数": persons, "标准": rate, "金额": 3 * rate}
+        for name, (persons, rate) in zip("甲乙丙", rows, strict=False)
+    )
+    return table("welfare_list/2026-07-06", *cells, 组="一组", 类别=kind, 数量=3, 单位="月")
+
+
+@pytest.mark.parametrize(
+    ("rows", "missing"), [([(1, 800), (1, 800)], [1206]), ([(2, 1600)], [1206]), ([(1, 1001), (2, 2002)], [])]
+)
+def test_support_of_the_destitute_is_held_against_the_standard_for_each_person(tmp_path, rows, missing):
+    found = short_paid(tmp_path, welfare("特困供养", *rows), [Standard("特困供养", 2026, "月", 1001)])
+
+    assert [flag.amount for flag in found] == missing
+
+
+def test_a_means_tested_allowance_below_the_standard_is_only_noted(tmp_path):
+    [note] = short_paid(tmp_path, welfare("低保", (1, 420)), [Standard("农村低保", 2026, "月", 600)])
+
+    assert (
+        isinstance(note, NotCompared)
+        and "低保特困救助公示」第 2 行" in note.reason
+        and "600.00" in note.reason
+    )
+
+
+def test_welfare_without_a_standard_or_without_months_is_noted(tmp_path):
+    bare = table("welfare_list/2026-08-06", {"组": "一组", "户主": "田某丁", "类别": "特困供养", "金额": 900})
+    reasons = "".join(note.reason for note in short_paid(tmp_path, welfare("特困供养", (1, 800)) | bare))
+
+    assert "「特困供养」" in reasons and "没有写数量" in reasons
+
+
+@pytest.mark.parametrize(
+    ("rule", "lists"),
+    [(LargeArea(), years(40)), (GrowingArea(), years(4, 40)), (CollectiveFieldArea(), years(36.4))],
+)
+def test_a_flag_on_an_area_names_the_list_of_its_row(tmp_path, rule, lists):
+    [flag] = (
+        x for x in rule.find(books_of(tmp_path, FIELD, private=lists)) if not isinstance(x, NotCompared)
+    )
+
+    assert "「2026年第一季度 耕地地力保护补贴」第 2 行" in flag.message
+
+
+def test_a_flag_on_a_rate_names_the_list_of_its_row(tmp_path):
+    [flag] = short_paid(tmp_path, farmland(rate="95"))
+
+    assert "「2026年第一季度 耕地地力保护补贴」第 2 行" in flag.message
+
+
+def test_a_household_that_stands_three_times_is_named_with_all_its_rows(tmp_path):
+    [flag] = ListedTwice().find(books_of(tmp_path, {}, private=farmland(*["一组,向某子,4.15"] * 3)))
+
+    assert "第 2、3、4 行" in flag.message

@@ -15,7 +15,7 @@ from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.land.leases import leases_of
 from generator._internal.flags.lists.list_entries import Household, ListEntry, scheme_of, subsidy_lists
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -146,10 +146,10 @@ class GrowingArea(_AreaFlag):
                 passed.setdefault(excuse, []).append((entry.row, more))
                 continue
             message = _(
-                "名单第 {line} 行这一户的面积，从 {year} 年的 {first} 亩增加到 {area} 亩，多了 "
+                "{row}这一户的面积，从 {year} 年的 {first} 亩增加到 {area} 亩，多了 "
                 "{percent}% 以上（程序的默认值），别的户合起来没有相应减少。往年的行是按组和姓名对上的。"
             ).format(
-                line=entry.row.line,
+                row=title_of_rows([entry.row]),
                 year=run[-1].resource.period.start.year,
                 first=money(run[-1].quantity),
                 area=money(entry.quantity),
@@ -357,4 +357,4 @@ def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
 
 def _area_of(row: Row, area: Decimal) -> str:
     """Return the sentence with which both red flags begin, and which a joined flag says once."""
-    return _("名单第 {line} 行的面积是 {area} 亩。").format(line=row.line, area=money(area))
+    return _("{row}的面积是 {area} 亩。").format(row=title_of_rows([row]), area=money(area))

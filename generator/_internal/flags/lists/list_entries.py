@@ -83,6 +83,11 @@ def subsidy_lists(books: Books) -> Sequence[tuple[Resource, list[ListEntry]]]:
     return [(resource, entries_of(resource)) for resource in books.resources("subsidy")]
 
 
+def welfare_lists(books: Books) -> Sequence[tuple[Resource, list[ListEntry]]]:
+    """Return each list of welfare with its entries, oldest first."""
+    return [(resource, entries_of(resource)) for resource in books.resources("welfare_list")]
+
+
 @lru_cache(maxsize=256)
 def _group(text: str) -> str:
     """Return a group's name, so that 一组, 1 组 and 第一村民小组 are one."""

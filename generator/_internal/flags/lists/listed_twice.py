@@ -11,7 +11,7 @@ from generator._internal.checks.books.phrases.household_names import names_withi
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.flags.lists.list_entries import ListEntry, entries_of, scheme_of, subsidy_lists
+from generator._internal.flags.lists.list_entries import ListEntry, scheme_of, subsidy_lists, welfare_lists
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -29,7 +29,7 @@ class ListedTwice(RedFlag):
     name = "listed-twice"
     kind = N_("一户两领")
     title = N_("同一户在名单上出现两次")
-    question = N_("这两行是不是同一户？钱是不是发了两次？")
+    question = N_("这几行是不是同一户？钱是不是重复发了？")
     rule = N_(
         "同一种补贴或救助、同一期的名单里，组和姓名相同的有两行，空格和繁简体不算不同；"
         "或者组不同，姓名和带零头的面积都相同。按亩发的，同一年里补充的名单也一起比。"
@@ -57,7 +57,7 @@ class ListedTwice(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such household, on its newest row."""
-        lists = [*books.once(subsidy_lists), *((r, entries_of(r)) for r in books.resources("welfare_list"))]
+        lists = [*books.once(subsidy_lists), *books.once(welfare_lists)]
         if not lists and books.village.kind == "village":
             yield self.not_compared(books, _("没有可用的补贴名单和救助名单"))
         households: dict[tuple[object, ...], list[tuple[ListEntry, ListEntry]]] = {}
@@ -100,9 +100,10 @@ class ListedTwice(RedFlag):
                 yield from (self._ask(pairs, 1) for pairs in own)
 
     def _ask(self, pairs: Sequence[tuple[ListEntry, ListEntry]], households: int) -> Flag:
-        first, again = pairs[-1]
+        first = pairs[-1][0]
+        same = [first.row, *(again.row for one, again in pairs if one is first)]
         total = sum((later.amount for _first, later in pairs), ZERO)
-        message = _("{rows}的户主同名，可能是同一户。").format(rows=title_of_rows([first.row, again.row]))
+        message = _("{rows}的户主同名，可能是同一户。").format(rows=title_of_rows(same))
         if households > 1:
             message += _("这份名单里这样的共有 {count} 户。").format(count=households)
         lists = len({later.resource.path for _first, later in pairs})

@@ -13,13 +13,23 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.lists.list_entries import Household, ListEntry, scheme_of, subsidy_lists
+from generator._internal.flags.lists.list_entries import (
+    Household,
+    ListEntry,
+    scheme_of,
+    subsidy_lists,
+    welfare_lists,
+)
 from generator._internal.flags.red_flag import CountyRedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 
 _STEPS = (Decimal(1), Decimal("0.1"), Decimal("0.01"))
+_WELFARE = "welfare_list"
+# Each household gets what it is found to need, which may be less than the standard.
+_MEANS_TESTED = ("低保", "临时救助")
 _Rates = dict[tuple[str, int, str], dict[tuple[Decimal, bool], list[ListEntry]]]
 
 
@@ -52,7 +62,7 @@ class PaidRate:
     draft: Flag
 
 
-class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
+class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
     """A list's rate is below the county's."""
 
     name = "rate-below-standard"
@@ -66,6 +76,7 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
         "同一年另一份名单里同户、同数量的，也加在一起（按月发的要同一期）。算出来的标准只和最低一档比，"
         "金额抹去的零头不算少发。没有写数量的行，列为没有比对。"
         "抹去的零头，是指平均每行不到 1 元（金额写到角、分的，不到 1 角、1 分）。"
+        "救助名单按类别比，金额按保障人数折成每人的。低保和临时救助按各户的情况核定，低于标准的列为没有比对。"
     )
     why = N_("每亩、每月少发一点，各户不容易发觉，合起来就不少。")
     innocent = N_(
@@ -73,21 +84,28 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
     )
     look_at = N_("拿县里的拨款数和名单的合计比，问几户实际收到多少。")
     needs = ("subsidy",)
-    also_reads = ("subsidy_standard",)
+    also_reads = ("subsidy_standard", _WELFARE)
 
     def find(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on the rows that have no quantity, and so no rate."""
-        entries = (one for _resource, entries in books.once(subsidy_lists) for one in entries)
-        rows = [(one.row, one.amount) for one in entries if one.amount and not one.quantity]
-        yield from self.unproved(books, _("名单上有的行没有写数量，没有和标准比。"), rows)
+        return self._without_quantity(books, books.once(subsidy_lists))
 
-    def facts(self, books: Books) -> Iterator[Standard | PaidRate]:
+    def _without_quantity(
+        self, books: Books, lists: Sequence[tuple[Resource, list[ListEntry]]]
+    ) -> Iterator[NotCompared]:
+        entries = (one for _resource, entries in lists for one in entries)
+        rows = [(one.row, one.amount) for one in entries if one.amount and not one.quantity]
+        return self.unproved(books, _("名单上有的行没有写数量，没有和标准比。"), rows)
+
+    def facts(self, books: Books) -> Iterator[Standard | PaidRate | NotCompared]:
         """Yield the county's standards, or the rates of each of a village's schemes and years."""
         for row in books.rows("subsidy_standard"):
             year = row.resource.period.start.year
             yield Standard(plain(row.text("项目")), year, row.text("单位"), row.number("标准"))
         for resource in books.unusable("subsidy_standard"):
             yield Standard("", resource.period.start.year, "", None)
+        # ``find`` does not run in a village that has only lists of welfare.
+        yield from self._without_quantity(books, books.once(welfare_lists))
         found, later = _rates(books)
         for (scheme, year, unit), rates in found.items():
             for (rate, is_derived), entries in sorted(rates.items()):
@@ -103,9 +121,10 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
                 )
 
     def compare(
-        self, facts: Sequence[Standard | PaidRate], config: CountyConfig
+        self, facts: Sequence[Standard | PaidRate | NotCompared], config: CountyConfig
     ) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each village, scheme and year in which something was paid short."""
+        yield from (fact for fact in facts if isinstance(fact, NotCompared))
         standards = [fact for fact in facts if isinstance(fact, Standard)]
         lists: dict[tuple[str, str, int, str], list[PaidRate]] = {}
         for fact in facts:
@@ -124,7 +143,10 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate]):
                 scheme = first.scheme or first.draft.rows[0].title
                 yield NotCompared(self.name, village, reason.format(year=first.year, scheme=scheme))
             elif short := [(one, due) for one in paid if (due := _due(one, grades))]:
-                yield _worded(short, year, grades[0])
+                if first.scheme in _MEANS_TESTED:
+                    yield NotCompared(self.name, village, _means_tested(short), names_rows=True)
+                else:
+                    yield _worded(short, year, grades[0])
 
 
 def _due(paid: PaidRate, grades: Sequence[Decimal]) -> Decimal | None:
@@ -135,15 +157,34 @@ def _due(paid: PaidRate, grades: Sequence[Decimal]) -> Decimal | None:
     return next((grade for grade in (grades[:1] if paid.is_derived else grades) if grade > paid.rate), None)
 
 
+def _first_row(paid: PaidRate) -> str:
+    row = paid.draft.rows[0]
+    return _("「{table}」第 {line} 行").format(table=row.title, line=row.line)
+
+
+def _means_tested(short: Sequence[tuple[PaidRate, Decimal]]) -> str:
+    first, due = short[0]
+    return _(
+        "{scheme}有 {count} 行，折成每人的低于县里的标准，如{row}每{unit} {rate} 元，标准是 {due} 元；"
+        "这类救助按各户的情况核定，看不出是不是少发。"
+    ).format(
+        scheme=first.scheme,
+        count=sum(one.count for one, _grade in short),
+        row=_first_row(first),
+        unit=first.unit,
+        rate=money(first.rate),
+        due=money(due),
+    )
+
+
 def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decimal) -> Flag:
     first, due = short[0]
     missing = round(sum((grade * one.quantity - one.amount for one, grade in short), ZERO), 2)
     message = _(
-        "{scheme}名单第 {line} 行按每{unit} {rate} 元发，{year} 年的标准是 {due} 元（县里定的）。"
+        "{row}按每{unit} {rate} 元发，{year} 年的标准是 {due} 元（县里定的）。"
         "低于标准的至少有 {count} 行，共少 {missing} 元。"
     ).format(
-        scheme=first.scheme,
-        line=first.draft.rows[0].line,
+        row=_first_row(first),
         unit=first.unit,
         rate=money(first.rate),
         year=year,
@@ -151,13 +192,33 @@ def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decima
         count=sum(one.count for one, _grade in short),
         missing=money(missing),
     )
-    if first.is_derived:
+    if first.draft.rows[0].item == _WELFARE:
+        message += _("这是{scheme}每人的钱数，按保障人数折算；没有写人数的当作一人。").format(
+            scheme=first.scheme
+        )
+    elif first.is_derived:
         message += _("这一行的标准是用金额除以数量算的，四舍五入到分。")
     is_likely = year != first.year or due != lowest
     if is_likely:
         message += _("名单没有写明用哪一年、哪一档的标准，这里是推测的。")
     rows = tuple(one.draft.rows[0] for one, _grade in short)
     return replace(first.draft, amount=missing, message=message, rows=rows, is_likely=is_likely)
+
+
+def _lists(books: Books) -> Iterator[tuple[str, Resource, list[ListEntry]]]:
+    """Yield each list's entries with their scheme, which for welfare is their category."""
+    yield from ((scheme_of(resource), resource, entries) for resource, entries in books.once(subsidy_lists))
+    for resource, entries in books.once(welfare_lists):
+        categories: dict[str, list[ListEntry]] = {}
+        for entry in entries:
+            categories.setdefault(entry.row.text("类别"), []).append(_by_person(entry))
+        yield from ((category, resource, own) for category, own in categories.items())
+
+
+def _by_person(entry: ListEntry) -> ListEntry:
+    """Return an entry of welfare, whose rate is a household's, with the months of all its persons."""
+    persons = entry.row.number("保障人数") or 1
+    return entry if persons == 1 else replace(entry, quantity=entry.quantity * persons, rate=None)
 
 
 def _rates(books: Books) -> tuple[_Rates, dict[ListEntry, Decimal]]:
@@ -168,8 +229,8 @@ def _rates(books: Books) -> tuple[_Rates, dict[ListEntry, Decimal]]:
     schemes: dict[str, dict[Household, ListEntry]] = {}
     later: dict[ListEntry, Decimal] = {}
     kept: list[tuple[str, int, list[ListEntry]]] = []
-    for resource, entries in books.once(subsidy_lists):
-        scheme, own = scheme_of(resource), list[ListEntry]()
+    for scheme, resource, entries in _lists(books):
+        own: list[ListEntry] = []
         firsts = schemes.setdefault(scheme, {})
         kept.append((scheme, resource.period.start.year, own))
         for entry in entries:

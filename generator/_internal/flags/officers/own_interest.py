@@ -31,7 +31,7 @@ from generator._internal.flags.officers.mentions import (
 )
 from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.payments.loan_words import ADVANCE, is_drawn
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
@@ -323,7 +323,7 @@ class OfficerOnWelfare(RedFlag):
             days = [row.resource.period.end for row in rows]
             if len(found) == 1 and said_on(books, rows[0], total, partial(_declaration, days)):
                 continue
-            message = listed[-1][0].said_of(_("名单第 {line} 行的户主").format(line=rows[0].line))
+            message = listed[-1][0].said_of(_("{row}的户主").format(row=title_of_rows(rows[:1])))
             yield self.flag(rows, total, message, is_likely=True, known_by=rows[-1])
 
 
