@@ -1,15 +1,18 @@
-"""Words the old and the new figures, days, categories and decisions of a correction's rows."""
+"""Words the old and the new figures, days, parties, categories and decisions of a correction's rows."""
 
 from __future__ import annotations
 
+from generator._internal.diff.file_diff import LIST_DIGEST
 from generator._internal.diff.manual_changes import weight_of
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.flagged_rows import quoted
+from generator._internal.history.corrections.changed_parties import PARTIES
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.moved_money import changed_cells
 from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
 
 DECISION = "决议"
 _ROLES = ("measure", "entity", "account", "category")
@@ -17,19 +20,14 @@ _MOST_ROWS = 8
 
 
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
-    """Return the sentence on the largest changed rows; "" if none has such a cell, or they are a list's."""
+    """Return the sentence on the largest changed rows, or on a list's totals; "" if there are none."""
     item = correction.subject.item
-    if item is None or item.is_private or not any(one.entered.changed for one in correction.changes.tables):
+    if item is None or not any(one.entered.changed for one in correction.changes.tables):
         return ""
-    names = {
-        field.name
-        for field in item.all_fields
-        if not field.privacy and (field.is_numeric or field.type == "date" or field.role in _ROLES)
-    } | {DECISION}
     said = []
     for table in books.masked(correction).tables:
         for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
-            cells = (cell for cell in changed_cells(row, table) if cell.column in names)
+            cells = (cell for cell in changed_cells(row, table) if _is_named(cell.column, item))
             if words := _("，").join(_old_and_new(cell, books) for cell in cells):
                 place = translate_term(table.part) or _("原第 {line} 行").format(line=row.before.line)
                 is_head = not (table.part or table.schema.fields)
@@ -38,6 +36,17 @@ def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     if len(said) > _MOST_ROWS:
         listed = _("{rows}等 {count} 处").format(rows=listed, count=len(said))
     return _("改过的：{rows}。").format(rows=listed) if said else ""
+
+
+def _is_named(column: str, item: DisclosureItem) -> bool:
+    """Return whether a change in ``column`` is quoted; what is compared of a list are its public facts."""
+    if item.is_private:
+        return column not in (LIST_DIGEST, _(LIST_DIGEST))
+    return column in (DECISION, *PARTIES) or any(
+        field.is_numeric or field.type == "date" or field.role in _ROLES
+        for field in item.all_fields
+        if field.name == column and not field.privacy
+    )
 
 
 def _old_and_new(cell: CellChange, books: CorrectedBooks) -> str:

@@ -8,7 +8,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.corrections.correction_cases import CorrectionCase
 from generator._internal.flags.corrections.correction_flag import CorrectionFlag
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
-from generator._internal.history.corrections.moved_money import is_remeasured, moved_money
+from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.messages import N_, _
 
 
@@ -148,6 +148,10 @@ class UnexplainedCorrection(CorrectionFlag):
         """Return whether a file was changed without a reason."""
         return case.correction.shown is None and not case.correction.reason
 
+    def said_of_reason(self, correction: Correction) -> str:
+        """Return nothing: the title says it."""
+        return ""
+
 
 class LargeCorrection(CorrectionFlag):
     """A change moved much money or an unknown sum, and has no other mark."""
@@ -160,12 +164,12 @@ class LargeCorrection(CorrectionFlag):
     innocent = N_("多写或少写了一位数；小数点点错了")
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether a file was changed by much or in a measure, and no weightier rule asks about it."""
+        """Return whether a file was changed by what may be much, and no weightier rule asks about it."""
         others = (*UnexplainedCorrection.yields_to, UnexplainedCorrection)
         return (
             _is_edit(case.correction)
             and not any(kind().marks(case) for kind in others)
-            and (abs(moved_money(case.correction)) >= self.least or is_remeasured(case.correction))
+            and self.may_be_large(case.correction)
         )
 
 

@@ -20,7 +20,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import ROLE
 
-_MOST_DELETED = 8
+_MOST_NAMED = 8
 
 
 def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[FlaggedRow], str]:
@@ -35,6 +35,7 @@ def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Fl
     if record.item is None or record.item.is_private:
         return [whole], ""
     deleted, said = _deleted(case, books, whole)
+    said += _added(case, books)
     standing, lost = _standing(case, books)
     if standing and any(table.entered.removed for table in case.correction.changes.tables):
         said += _("{rows}是同时改过或添上的，还在表里。").format(rows=title_of_rows(standing))
@@ -70,23 +71,51 @@ def _deleted(case: CorrectionCase, books: CorrectedBooks, whole: FlaggedRow) -> 
         as_shown = dict(zip(table.entered.removed, shown.entered.removed, strict=True))
         own = sorted(not_rewritten(table), key=lambda row: -weight_of(row, table.difference, table.schema))
         gone += ((table, as_shown[row]) for row in own)
+    rewritten = sum(len(table.entered.removed) for table in correction.changes.tables) - len(gone)
+    rest = _("改写以前的 {count} 行没有列出。").format(count=rewritten) if rewritten else ""
     if not gone:
-        return [], _("不见的行都有日期和名称相同的新行，像是改写，不是删去。")
+        return [], _("不见的行都有日期和名称相同的新行，像是改写，不是删去。") + rest
     rows, names = [], []
-    for table, row in gone[:_MOST_DELETED]:
-        cells = tuple((name, quoted(books, text, ())) for name, text in _cells(table, row))
-        if not table.schema.fields:
-            place = redact_text(row.cells[0])
-        else:
-            place = translate_term(table.part) or _("原第 {line} 行").format(line=row.line)
+    for table, row in gone[:_MOST_NAMED]:
+        place, cells = _place(table, row, _("原第 {line} 行")), _quoted_cells(table, row, books)
         title = _("{table}（已删去：{place}）").format(table=whole.title, place=place)
         rows.append(whole._replace(title=title, cells=cells))
-        words = _("，").join(_naming(table, cells))
-        names.append(_("{place}（{words}）").format(place=place, words=words) if words else place)
+        names.append(_named(place, table, cells))
+    return rows, _("删去的：{rows}。").format(rows=_listed(names, len(gone))) + rest
+
+
+def _added(case: CorrectionCase, books: CorrectedBooks) -> str:
+    """Return the sentence on the largest added rows, masked as on the page of corrections."""
+    if not any(table.entered.added for table in case.correction.changes.tables):
+        return ""
+    added = [(table, row) for table in books.masked(case.correction).tables for row in table.entered.added]
+    added.sort(key=lambda one: -weight_of(one[1], one[0].difference, one[0].schema))
+    names = []
+    for table, row in added[:_MOST_NAMED]:
+        place, cells = _place(table, row, _("当时第 {line} 行")), _quoted_cells(table, row, books)
+        names.append(_named(place, table, cells))
+    return _("添上的：{rows}。").format(rows=_listed(names, len(added)))
+
+
+def _place(table: TableChange, row: RowAt, by_line: str) -> str:
+    """Return a document's field or part, or else the row's line in the words ``by_line``."""
+    if not table.schema.fields:
+        return redact_text(row.cells[0])
+    return translate_term(table.part) or by_line.format(line=row.line)
+
+
+def _named(place: str, table: TableChange, cells: tuple[tuple[str, str], ...]) -> str:
+    words = _("，").join(_naming(table, cells))
+    return _("{place}（{words}）").format(place=place, words=words) if words else place
+
+
+def _listed(names: list[str], count: int) -> str:
     listed = _("；").join(names)
-    if len(gone) > len(rows):
-        listed = _("{rows}等 {count} 处").format(rows=listed, count=len(gone))
-    return rows, _("删去的：{rows}。").format(rows=listed)
+    return _("{rows}等 {count} 处").format(rows=listed, count=count) if count > len(names) else listed
+
+
+def _quoted_cells(table: TableChange, row: RowAt, books: CorrectedBooks) -> tuple[tuple[str, str], ...]:
+    return tuple((name, quoted(books, text, ())) for name, text in _cells(table, row))
 
 
 def _cells(table: TableChange, row: RowAt) -> Iterator[tuple[str, str]]:

@@ -17,6 +17,7 @@ from generator._internal.flags.red_flag import RedFlag
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.moved_money import (
     has_uncounted,
+    is_list_rewritten,
     is_remeasured,
     may_hide_money,
     moved_money,
@@ -29,8 +30,8 @@ class CorrectionFlag(RedFlag):
     """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
 
     That page lists every mark. A flag is raised only where money may have moved: without a reason, by at
-    least ``least`` 元, or with an area, a quantity or a rate. Its question joins that of a rule which this
-    one ``yields_to``.
+    least ``least`` 元, with an area, a quantity or a rate, or within a list of persons. Its question joins
+    that of a rule which this one ``yields_to``.
     """
 
     key: ClassVar[str]
@@ -48,7 +49,8 @@ class CorrectionFlag(RedFlag):
             "一次改动并成一个疑点，列在最重的一条下，各条的问题都写在里面。逐行登记的表只是添了新行、记了后来的进展的，不算改动。"
         )
         rates = _("单价、标准不算金额。面积、数量、单价或标准改了的，金额不明，写了原因也列。")
-        return super().stated_rule + rest + rates
+        lists = _("到户名单只比得了户数和合计，合计的差只是下限；内容改了的，不论差多少，写了原因也列。")
+        return super().stated_rule + rest + rates + lists
 
     @abstractmethod
     def marks(self, case: CorrectionCase) -> bool:
@@ -60,10 +62,20 @@ class CorrectionFlag(RedFlag):
         # Only a build knows of a page's change that is not published yet.
         if not self.marks(case) or (correction.shown and correction.is_waiting) or correction.is_update:
             return False
-        amount = abs(moved_money(correction))
         if correction.reason or correction.shown:
-            return amount >= self.least or is_remeasured(correction)
-        return bool(amount) or may_hide_money(correction)
+            return self.may_be_large(correction)
+        return bool(moved_money(correction)) or may_hide_money(correction)
+
+    def may_be_large(self, correction: Correction) -> bool:
+        """Return whether a correction moved ``least`` 元, or a sum that has no known limit."""
+        is_open_ended = is_remeasured(correction) or is_list_rewritten(correction)
+        return is_open_ended or abs(moved_money(correction)) >= self.least
+
+    def said_of_reason(self, correction: Correction) -> str:
+        """Return the clause on the correction's reason, or on its lack."""
+        if correction.reason:
+            return _("写的原因是「{reason}」").format(reason=correction.reason)
+        return _("没有说明原因")
 
     def amount_of(self, case: CorrectionCase) -> Decimal:
         """Return the money by which its flag is ranked."""
@@ -88,15 +100,14 @@ class CorrectionFlag(RedFlag):
         # What it replaced is known before the correction is published, and stays the same afterwards.
         version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
         subject = f"{record.name}/{record.stem}/{correction.kind}/{version or correction.day}"
-        message = _("{record}在 {day} 改过：{mark}。{moved}；{reason}。").format(
+        message = _("{record}在 {day} 改过：{mark}。{facts}。").format(
             record=record.title,
             day=correction.day,
             mark=_(self.title),
-            moved=_moved(correction),
-            reason=_("写的原因是「{reason}」").format(reason=correction.reason)
-            if correction.reason
-            else _("没有说明原因"),
+            facts=_("；").join(filter(None, (_moved(correction), self.said_of_reason(correction)))),
         )
+        if is_list_rewritten(correction):
+            message += _("名单只比了户数和合计，看不出各户之间挪了多少") + _("。")
         shown, said = corrected_rows(case, books)
         message += said + changed_figures(correction, books) + self.said_beside(case)
         # A later change of the rows is a correction of its own, and does not open this one again.
@@ -109,6 +120,8 @@ class CorrectionFlag(RedFlag):
 def _moved(correction: Correction) -> str:
     if not (amount := abs(moved_money(correction))):
         return _("金额不明")
+    if is_list_rewritten(correction):
+        return _("至少牵动 {amount} 元，其余不明").format(amount=money(amount))
     if has_uncounted(correction):
         return _("牵动 {amount} 元，另有不明（金额栏以外也有数变了）").format(amount=money(amount))
     return _("牵动 {amount} 元").format(amount=money(amount))

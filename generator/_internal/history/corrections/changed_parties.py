@@ -11,13 +11,13 @@ from generator._internal.history.corrections.masked_corrections import MASK
 from generator._internal.messages import _
 
 # Known by name: giving them a role would be a change of rules, and so a correction, in every county.
-_PARTIES = frozenset(("施工单位", "中选单位", "承包方", "承接单位", "承接机构", "执行单位", "捐赠方", "对方"))
+PARTIES = frozenset(("施工单位", "中选单位", "承包方", "承接单位", "承接机构", "执行单位", "捐赠方", "对方"))
 _OWN = ("自建", "村集体", "村委会")
 
 
 def is_other_party(cell: CellChange) -> bool:
     """Return whether a party gave way to another or to none; a mended or masked name is the same party."""
-    if cell.column not in _PARTIES or not cell.before or _(HIDDEN) in (cell.before, cell.after):
+    if cell.column not in PARTIES or not cell.before or _(HIDDEN) in (cell.before, cell.after):
         return False
     was_open = cell.before not in _OWN and NO_PARTY.fullmatch(party_of(cell.before))
     is_masked = len(MASK.findall(cell.after)) > len(MASK.findall(cell.before))

@@ -20,6 +20,7 @@ from generator._internal.formats.cells.units import amounts_in_words, money_fact
 from generator._internal.history.corrections.changed_parties import is_other_party
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.shown_records import NIL, UNSEALED
 from generator._internal.system.lazy_regex import lazy_regex
 
 # The aspects of a page whose change leaves every figure as it was.
@@ -75,12 +76,26 @@ def has_uncounted(correction: Correction) -> bool:
     """Return whether a correction changed figures that ``moved_money`` does not count, as in a text."""
     item = correction.subject.item
     if item is None or item.is_private:
-        return False
+        return is_list_rewritten(correction)
     money, labels = _factors(item.all_fields), _non_money_columns(item)
     tables = (*correction.changes.tables, *correction.gone.tables)
     # Where rates are all the money there is, nothing is counted for a row that comes or goes.
     money = money if _sums(item.all_fields) else {}
     return is_remeasured(correction) or any(_is_uncounted(table, money, labels) for table in tables)
+
+
+def is_list_rewritten(correction: Correction) -> bool:
+    """Return whether the rows of a list of persons changed, or their commitment no longer vouches for them.
+
+    Only count and totals are known of a list, so ``moved_money`` is the least that it moved.
+    """
+    item, shown = correction.subject.item, correction.shown
+    if item is None or not item.is_private:
+        return False
+    if shown is None:
+        return bool(correction.changes.tables)
+    is_of_rows = correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
+    return is_of_rows and NIL not in shown.names and not {"money", "cells", UNSEALED}.isdisjoint(shown.names)
 
 
 def is_remeasured(correction: Correction) -> bool:

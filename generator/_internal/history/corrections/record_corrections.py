@@ -101,7 +101,8 @@ def corrections_of(
     for correction in found:
         groups.setdefault(_group(correction), []).append(correction)
     kept = [correction for group in groups.values() for correction in _without_followers(group)]
-    kept.sort(key=lambda correction: correction.path)
+    order = {(correction.path, _group(correction)): at for at, correction in enumerate(found)}
+    kept.sort(key=lambda correction: (correction.path, order[correction.path, _group(correction)]))
     # The sort is stable: of one file the newest stays first, even where a clock was wrong.
     return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
 

@@ -20,7 +20,11 @@ from generator._internal.history.corrections.correction_phrases import (
 )
 from generator._internal.history.corrections.county_corrections import CountyCorrection, CountyCorrections
 from generator._internal.history.corrections.masked_corrections import without_named_facts
-from generator._internal.history.corrections.moved_money import has_uncounted, may_hide_money
+from generator._internal.history.corrections.moved_money import (
+    has_uncounted,
+    is_list_rewritten,
+    may_hide_money,
+)
 from generator._internal.history.corrections.record_corrections import kind_titles
 from generator._internal.messages import _
 from generator._internal.model.publication_log import SET_UP
@@ -134,7 +138,9 @@ def _title_of(located: CountyCorrection) -> str:
 
 def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
     """Yield a sentence for each changed row, or the totals of a deleted file."""
-    if has_more:
+    if is_list_rewritten(correction):
+        yield _("名单只比了户数和合计，看不出各户之间挪了多少")
+    elif has_more:
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
     yield from shown_lines(correction.shown)
     # For a list of persons only the commitment (count, totals, hash) is public, so there are no rows.

@@ -1,0 +1,130 @@
+"""A flag on a correction names what its amount counts, and says what could not be counted."""
+
+from __future__ import annotations
+
+import shutil
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from generator import api
+from generator._internal.model.list_commitment import ListCommitment
+from generator._internal.records.commitment_file import commitment_text
+from tests.support.cli import cunwu
+from tests.support.counties import written
+from tests.support.flags.registers import table
+from tests.support.git.recording import Records
+from tests.support.sample import lean_sample
+
+FOLDER = "content/qingxi/qingshi"
+POSTED = ("承包租赁合同,2025", "承包租赁合同,2026", "补贴发放,2026Q3--farmland")
+POSTING = "1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-14,公开栏,"
+LEASE = {
+    "标的": "二组鱼塘",
+    "承包方": "马有财",
+    "开始日": "2025-04-01",
+    "到期日": "2031-03-31",
+    "年租金": 1100,
+}
+REASON = "改\n\n更正原因: 抄错\n"
+
+
+def leases(*rows: dict[str, object], year: int = 2026) -> dict[str, str]:
+    return table(f"contracts/{year}", *(LEASE | row for row in rows))
+
+
+def sealed(rows: int, total: str, root: str) -> dict[str, str]:
+    commitment = ListCommitment(rows, {"金额": Decimal(total)}, root * 64)
+    return {"subsidy/2026Q3--farmland.sealed.yaml": commitment_text(commitment)}
+
+
+def put(root: Path, files: dict[str, str], day: str = "2026-10-16", message: str = REASON) -> None:
+    for name, text in files.items():
+        written(root, f"{FOLDER}/{name}", text)
+    Records(root).commit(day, message)
+
+
+@pytest.fixture(scope="module")
+def posted(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    root = lean_sample(tmp_path_factory.mktemp("posted"), "contracts", "resources", "subsidy")
+    for folder in [*root.glob("content*/qingxi/qingshi/subsidy"), root / FOLDER / "contracts"]:
+        shutil.rmtree(folder)
+    register = root / FOLDER / "publications.csv"
+    head = register.read_text("utf-8").partition("\n")[0]
+    lines = (f"{one},{POSTING}" for one in POSTED)
+    filled = (line + "," * (head.count(",") - line.count(",")) for line in lines)
+    register.write_text("\n".join((head, *filled, "")), "utf-8")
+    put(root, leases({}) | leases({}, year=2025) | sealed(20, "17600.00", "a"), "2026-10-01", "公开")
+    return root
+
+
+@pytest.fixture
+def root(posted: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(posted, tmp_path / "county")
+
+
+def asked(root: Path, name: str = "-correction") -> list[str]:
+    return [flag["message"] for flag in api.flags(root) if flag["flag"].endswith(name)]
+
+
+@pytest.mark.parametrize("day", ["2026-10-12", "2026-10-16"])
+@pytest.mark.parametrize(
+    ("total", "said"), [("17601.10", "至少牵动 1.10 元，其余不明"), ("17600.00", "金额不明")]
+)
+def test_a_rewritten_list_is_asked_about_whatever_its_total_and_its_reason(root: Path, day, total, said):
+    put(root, sealed(22, total, "b"), day)
+    (message,) = asked(root)
+
+    assert said in message and "只比了户数和合计" in message and "20 → 22" in message
+
+
+def test_the_report_of_corrections_does_not_take_a_lists_totals_for_all_that_moved(root: Path):
+    put(root, sealed(22, "17601.10", "b"))
+    printed = cunwu("diff", "--corrections", "2026-10-15", "2026-10-16", cwd=root).stdout
+
+    assert "1.10 元，另有不明" in printed and "只比了户数和合计" in printed and "金额栏以外" not in printed
+
+
+def test_a_flag_says_once_that_no_reason_was_given(root: Path):
+    put(root, sealed(20, "17600.00", "b"), "2026-10-12", "改")
+    (message,) = asked(root)
+
+    assert message.count("没有说明原因") == 1
+
+
+def test_the_later_of_two_changes_of_one_day_is_the_repeated_one(root: Path):
+    put(root, leases({"年租金": 1700}) | leases({"标的": "二组大鱼塘"}, year=2025), "2026-10-12")
+    put(root, leases({"年租金": 2300}), "2026-10-12")
+    (message,) = asked(root, "repeated-correction")
+
+    assert "1700 → 2300" in message
+
+
+@pytest.mark.parametrize("party", ["众鑫建设", "马友财"])
+def test_a_flag_names_the_party_that_was_changed(root: Path, party: str):
+    put(root, leases({"承包方": party}))
+    (message,) = asked(root)
+
+    assert f"承包方 马有财 → {party}" in message
+
+
+def test_a_name_that_was_masked_is_not_repeated(root: Path):
+    put(root, leases({"承包方": "马某某", "年租金": 9000}))
+    (message,) = asked(root)
+
+    assert "马有财" not in message
+
+
+def test_a_flag_names_the_added_rows_that_it_counts_or_says_how_many_there_are(root: Path):
+    put(root, leases({"年租金": 900}, *({"标的": f"{n}号地", "年租金": 1000 * n} for n in range(1, 11))))
+    (message,) = asked(root)
+
+    assert "牵动 55,200.00 元" in message
+    assert "添上的：当时第 " in message and "5号地，年租金 5000 元" in message and "等 10 处" in message
+
+
+def test_a_commitment_that_is_written_anew_for_the_same_rows_is_not_asked_about(root: Path):
+    put(root, {name: text + "\n" for name, text in sealed(20, "17600.00", "a").items()})
+
+    assert not asked(root)
