@@ -14,7 +14,7 @@ from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
-from generator._internal.flags.payments.likeness import total_of
+from generator._internal.flags.payments.likeness import is_routine, total_of
 from generator._internal.flags.payments.nearby import in_order
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _
@@ -48,7 +48,9 @@ def said_of_like_entries(books: Books, sought: Iterable[Sought], told: Iterable[
 
 def _fitting(books: Books, sought: Sought) -> list[LedgerEntry]:
     index = books.once(_index)
-    found = [entry for amount in sought.amounts for entry in index.get((sought.is_income, amount), ())]
+    equal = (entry for amount in sought.amounts for entry in index.get((sought.is_income, amount), ()))
+    # Pay and running costs have the same amount month after month, which says nothing.
+    found = [entry for entry in equal if entry.is_income or not is_routine(entry)]
     for name in sought.names:
         near = {e for pair in _pairs(party_of(name)) for e in index.get((sought.is_income, pair), ())}
         found += (

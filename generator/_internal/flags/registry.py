@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.flags.balances.carried_balances import BalanceNotCarried
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.flags.evidence import invoices
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
@@ -55,6 +56,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     overpaid.ProjectOverpaid,
     overpaid.DividendDiffers,
     overpaid.DebtDiffers,
+    BalanceNotCarried,
     #
     # Money outside the books.
     unbooked.IncomeNotBooked,

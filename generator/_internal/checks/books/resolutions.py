@@ -56,7 +56,8 @@ def passages_on(
             sums = tuple(sums_in(words, with_rates=False))
             limit = sums[0] if len(set(sums)) == 1 else None
             names = [one for one in (row.role("lead"), *map(row.text, _NAMING)) if one]
-            matter = Matter(names, frozenset([_key_of(books, row)]), words, limit, act)
+            others = () if row.resource.item.name == LEDGER else row.leads
+            matter = Matter(names, frozenset([_key_of(books, row)]), words, limit, act, others)
             later = later_on(books, meeting, matter, day or _day_of(row))
             reading = Reading(row, amount, meeting.row, meeting.days[0], meeting.text, sums, later=later)
             books.once(readings_of).append(reading)
@@ -117,12 +118,8 @@ def resolved_on(
 
 def own_words(row: Row, sentences: Iterable[str], names: Callable[[str], bool]) -> str:
     """Return ``sentences`` less those on other rows of the table, and less the sums of other matters."""
-    leads = row.table.values.get(row.table.schema.name_of("lead") or "", ())
-    own = (
-        one
-        for one in sentences
-        if names(one) or not any(names_matter(one, lead) for lead in leads if isinstance(lead, str))
-    )
+    leads = row.leads
+    own = (one for one in sentences if names(one) or not any(names_matter(one, lead) for lead in leads))
     return "。".join(
         "，".join(parts_on(one, names)) if len(sums_in(one)) > 1 or "各" in one else one for one in own
     )

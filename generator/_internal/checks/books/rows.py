@@ -100,6 +100,12 @@ class Row:
         return self.text(self.table.schema.name_of(role))
 
     @property
+    def leads(self) -> list[str]:
+        """Return what each row of its table is about."""
+        cells = self.table.values.get(self.table.schema.name_of("lead") or "", ())
+        return [cell for cell in cells if isinstance(cell, str)]
+
+    @property
     def receipts(self) -> tuple[Receipt, ...]:
         """Return the receipts that the row names."""
         return receipts_in(self.role(ROLE))

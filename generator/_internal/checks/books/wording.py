@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Iterable
 from functools import lru_cache
 from itertools import pairwise
 
@@ -164,6 +165,14 @@ def matter_of(text: str) -> str:
 def names_matter(text: str, name: str) -> bool:
     """Return whether ``text`` has at least half of the matter called ``name``, and in no other place."""
     return share_named(matter_of(name), text) >= 0.5 and not are_apart(name, text)
+
+
+def without_others(text: str, name: str, names: Iterable[str]) -> str:
+    """Return ``text`` less the ``names`` of other things: 前湾鱼塘 says nothing of 上湾鱼塘."""
+    for other in names:
+        if len(other) > 2 and other in text and other not in name and name not in other:
+            text = text.replace(other, "，")
+    return text
 
 
 @lru_cache(maxsize=8_192)

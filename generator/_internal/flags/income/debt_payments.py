@@ -17,6 +17,7 @@ from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.flags.income.linked import all_links
+from generator._internal.flags.income.other_hands import receiver_of
 from generator._internal.flags.officers.mentions import mention_in
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -57,13 +58,18 @@ def paid_beyond_debts(books: Books) -> Iterator[tuple[LedgerEntry, Row, Decimal]
 def paid_to_others(books: Books, link: Link) -> Iterator[tuple[LedgerEntry, bool]]:
     """Yield each payment on a debt that is not shown to have gone to its party, and if it plainly did not."""
     for entry in () if link.stated.is_income else link.entries:
-        payee = parties_of(books, entry).payee
+        payee = receiver_of(books, entry, link.sums)
         if _names_other_officer(books, link, entry, payee):
             yield entry, True
         elif all(others := [other_party(one, entry.summary, payee) for one in link.sums]):
             is_plain = all(is_plainly_other(one, others[0]) for one in link.sums)
             # Two characters of a summary are too few to be sure of a name.
-            yield entry, is_plain and bool(payee or len(others[0]) > 2) and not is_ours(books, others[0])
+            yield (
+                entry,
+                is_plain
+                and bool(parties_of(books, entry).payee == others[0] or len(others[0]) > 2)
+                and not is_ours(books, others[0]),
+            )
 
 
 def _names_other_officer(books: Books, link: Link, entry: LedgerEntry, payee: str) -> bool:

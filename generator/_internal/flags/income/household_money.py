@@ -16,6 +16,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.income.household_payees import is_to_business, not_to_households
 from generator._internal.flags.income.land_projects import LandProject, land_projects
 from generator._internal.flags.income.linked import likely_note
+from generator._internal.flags.income.other_hands import in_other_hands
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import _
@@ -88,7 +89,9 @@ def _payees(
         ).format(count=len(asked), amount=money(total))
         rows = [*(entry.row for entry in asked), *project.rows]
         yield red_flag.flag(rows, total, message, subject=f"{project.name}/payee", is_likely=True)
-    yield from not_to_households(red_flag, books, (entry for entry in project.paid if entry not in asked))
+    rest = [entry for entry in project.paid if entry not in asked]
+    yield from not_to_households(red_flag, books, rest)
+    yield from in_other_hands(red_flag, books, rest)
 
 
 def _payouts(

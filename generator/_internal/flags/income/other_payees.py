@@ -21,6 +21,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import joint_links, likely_note, subject_of_row
+from generator._internal.flags.income.other_hands import is_recorded, receiver_of
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -41,7 +42,7 @@ class PaidToOther(RedFlag):
         "列为没有比对的：摘要写着工资、材料、机械、税或设计监理费的，经财政所、银行或本村转付的，"
         "工程表的备注里写到了收款方的，名称相近的，括号里另写着人或单位的，"
         "只凭金额对到工程上的，和超出「已付」又没有写项目号的。"
-        "没有写施工单位的不查。"
+        "写着由别人代领、代收的，那个人算收款方。没有写施工单位的不查。"
     )
     why = N_("表上写的是中选的单位，钱却给了别人，真正做的人可能是借了别人的资质。")
     innocent = N_("施工单位委托别人收款；收款的是施工队的负责人；村里代付工资或材料款。")
@@ -59,7 +60,7 @@ class PaidToOther(RedFlag):
             names = [one.name for one in link.sums]
             notes = plain("".join(map(kinds.note_of, link.rows)))
             for entry in link.all_entries:
-                payee = parties_of(books, entry).payee or party_in(entry.summary, *names)
+                payee = receiver_of(books, entry, link.sums) or party_in(entry.summary, *names)
                 if not payee or any(_is_builder(payee, one) for one in builders):
                     continue
                 is_plain = all(_is_other_firm(payee, one) for one in builders)
@@ -68,7 +69,7 @@ class PaidToOther(RedFlag):
                 is_weak = entry in link.likely and (link.is_weak or entry not in link.entries)
                 is_asked = is_plain and payees_named(payee) and not (is_passed_on or is_input or is_weak)
                 # Two characters of a summary are too few to be sure of a name.
-                is_asked = is_asked and bool(len(payee) > 2 or parties_of(books, entry).payee)
+                is_asked = is_asked and (len(payee) > 2 or payee == parties_of(books, entry).payee)
                 (asked if is_asked else doubtful).append(entry)
             if asked:
                 is_likely = not link.likely.isdisjoint(asked)
@@ -76,7 +77,7 @@ class PaidToOther(RedFlag):
                 message = message.format(
                     row=title_of_rows(link.rows), count=len(asked), amount=money(total_of(asked))
                 )
-                is_read = not all(parties_of(books, entry).payee for entry in asked)
+                is_read = not all(is_recorded(books, entry, link.sums) for entry in asked)
                 message += _("收款方是从摘要里读的，可能读错。") if is_read else ""
                 yield self.flag(
                     [*(entry.row for entry in asked), *link.rows],

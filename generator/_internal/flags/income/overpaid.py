@@ -11,15 +11,15 @@ from decimal import Decimal
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
-from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.dividend_words import may_be_dividend
 from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
-from generator._internal.flags.flagged_rows import quoted
+from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.income.debt_payments import paid_beyond_debts, paid_to_others
+from generator._internal.flags.income.group_dividends import beyond_shares
 from generator._internal.flags.income.household_payees import not_to_households
 from generator._internal.flags.income.linked import (
     all_links,
@@ -31,6 +31,7 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.loose_money import loose_money
+from generator._internal.flags.income.other_hands import is_recorded
 from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
@@ -224,6 +225,8 @@ class DividendDiffers(_Differs):
         "账上的分红对不上哪一年的方案的，和只写着股金、每股或分钱的支出，也列为没有比对。"
         "没有人领、代发失败而退回的分红，记作收入也从发的数里减去；看不出退的是哪一笔的，列为没有比对。"
         "记下的收款方是单位或者和村干部同名的，算作发了，并列为没有比对。"
+        "合计不多，而只写着一个组的付款比方案里这个组的金额（加上「其他分配」）多 {least} 元以上的，也要问；"
+        "账上没有写组、或者几个组记成一笔的，只比合计，组和组之间的多少看不出来。"
     )
     why = N_("多发的没有经过成员同意，少发的可能被截留了。")
     innocent = N_("补发往年的分红；有的成员还没有领；由乡镇代发。")
@@ -235,7 +238,9 @@ class DividendDiffers(_Differs):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the differences, and name the dividends that no plan accounts for."""
         yield from super().find(books)
-        links = (link for link in books.once(all_links) if link.stated.kind in self.sums)
+        links = [link for link in books.once(all_links) if link.stated.kind in self.sums]
+        for link in (one for one in links if one.total - one.stated.amount < self.least):
+            yield from self._of_groups(books, link)
         yield from not_to_households(self, books, dict.fromkeys(e for link in links for e in link.entries))
         linked = books.once(linked_entries)
         paid = [one for one in books.payments if may_be_dividend(one.summary)]
@@ -247,6 +252,23 @@ class DividendDiffers(_Differs):
         if sum(amount for _row, amount in loose) >= self.least:
             reason = _("账上有像是分红的支出，对不上哪一年的分配方案，没有算进去。")
             yield from self.unproved(books, reason, loose)
+
+    def _of_groups(self, books: Books, link: Link) -> Iterator[Flag]:
+        """Yield a flag for each group that got more than its share."""
+        for row, entries, excess in beyond_shares(books, link):
+            if excess >= self.least:
+                message = _(
+                    "{row}分给这个组 {stated} 元，账上写着这个组的分红有 {count} 笔，共 {booked} 元。"
+                ).format(
+                    row=title_of_rows([row]),
+                    stated=money(row.number("金额") or kinds.ZERO),
+                    count=len(entries),
+                    booked=money(total_of(entries)),
+                )
+                rows = [*(entry.row for entry in entries), row]
+                yield self.flag(
+                    rows, excess, message + likely_note(True), subject=lasting_name(row), is_likely=True
+                )
 
 
 class DebtDiffers(_Differs):
@@ -265,6 +287,7 @@ class DebtDiffers(_Differs):
         "最后一张表以后付的，只问超过它的期末余额的。"
         "还款或借出的钱，收款方是别人、不是表里的对方的，也要问；经财政所、银行或本村转付的，"
         "名称相近的和备注里写到的，列为没有比对，和村干部同名的仍然要问。"
+        "写着由别人代领、代收的，那个人算收款方。"
         "表里没有的欠款、垫款和本息，还了的列为没有比对；只写着归还、没有写还什么的也一样。"
         "账上的借款所在的一期没有可用的表的，列为没有比对。会议核销、减免了的不提出，会议定的钱数只抵一次。"
         "账上少了的，那一期起对方或金额相同的其余收支，不算进去，在疑点里列出。"
@@ -308,7 +331,7 @@ class DebtDiffers(_Differs):
                     count=len(asked),
                     amount=money(total),
                 )
-                is_read = not all(parties_of(books, entry).payee for entry in asked)
+                is_read = not all(is_recorded(books, entry, link.sums) for entry in asked)
                 message += _("收款方是从摘要里读的，可能读错。") if is_read else ""
                 is_likely = not link.likely.isdisjoint(asked)
                 yield self.flag(

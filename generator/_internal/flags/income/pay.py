@@ -11,13 +11,16 @@ from functools import lru_cache
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.other_times import hints_at_other_time
+from generator._internal.checks.books.named_party import firms_named, is_business
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.named_months import months_paid_for
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, share_named
 from generator._internal.checks.figures import money
+from generator._internal.flags.income.household_payees import is_to_business
 from generator._internal.flags.income.linked import said_of_other_times
+from generator._internal.flags.income.other_hands import in_other_hands
 from generator._internal.flags.payments.likeness import PAY, POST, total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -59,6 +62,7 @@ class PayAboveTable(RedFlag):
         "职务和名目写在摘要的哪里都算；只是经手、代发、去慰问的干部，和报销出差、培训的交通费，不算。"
         "记在别的类别、只写姓名不写职务的，除了误工都查不出来；职务只认得常见的叫法。"
         "记在别的类别的误工餐、奖状、奖品、奖补，不算报酬。只比合计，不比每个人。"
+        "付给公司、商店的，和写着暂存、代管、代领、个人账户的，算进去，并列为没有比对。"
     )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
@@ -77,6 +81,7 @@ class PayAboveTable(RedFlag):
             tables.pop(resource.period, None)
         paid = list(filter(counts_as_pay, books.payments))
         yield from self._for_officers(books, set(paid))
+        yield from self._to_others(books, paid)
         kind = next((period.kind for period in tables), "quarter")
         whole = {period for period in tables if books.covers(period.start, period.end)}
         places = {entry: _periods(entry, kind, whole) for entry in paid}
@@ -129,6 +134,17 @@ class PayAboveTable(RedFlag):
         own = [e for e in entries if not months_paid_for(e) and hints_at_other_time(e, {period.start.year})]
         if own:
             yield self.not_compared(books, said_of_other_times(books, own), total_of(own))
+
+    def _to_others(self, books: Books, paid: Sequence[LedgerEntry]) -> Iterator[NotCompared]:
+        """Yield notes on the pay that went to a firm, or by its words into other hands."""
+        rows = [
+            (one.row, one.amount)
+            for one in paid
+            if is_to_business(books, one) or any(map(is_business, firms_named(one.summary)))
+        ]
+        reason = _("有的钱算作了报酬，收款方或摘要里写的却像是公司或商店。")
+        yield from self.unproved(books, reason, rows)
+        yield from in_other_hands(self, books, paid)
 
     def _for_officers(self, books: Books, paid: set[LedgerEntry]) -> Iterator[NotCompared]:
         """Yield a note on the payments that name a post and no word for pay."""

@@ -45,6 +45,7 @@ from generator._internal.flags.income.linked import (
     subject_of_row,
 )
 from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
+from generator._internal.flags.income.other_hands import linked_to_others
 from generator._internal.flags.income.uncompared_rows import uncompared_rows
 from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
@@ -53,7 +54,7 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
-_WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
+WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
 _MOST_ENTRIES, _MOST_READ = 12, 1000
 # The columns that say when the money moved.
 _DAYS = ("收到日", "接收日")
@@ -99,7 +100,10 @@ class Unbooked(RedFlag):
         keyed = _(
             "写了编号、而摘要像是别的钱的，不论记在哪个类别，算进去，并列为没有比对；摘要也照着表写的，看不出来。"
         )
-        return super().stated_rule + reach + outside + loose + fees + other + keyed + again
+        hands = _(
+            "算进去的钱，写着暂存、代管、代领、个人账户的，或者摘要和记下的对方不是一个人的，列为没有比对。"
+        )
+        return super().stated_rule + reach + outside + loose + fees + other + keyed + hands + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -141,6 +145,9 @@ class Unbooked(RedFlag):
         yield from (self._flag(books, group) for groups in matters.values() for group in groups)
         yield from self._refunds(books)
         yield from self._uncompared(books)
+        yield from linked_to_others(
+            self, books, (one for one in books.once(joint_links) if one.stated.kind in self.sums)
+        )
         short = (link for groups in matters.values() for group in groups for link in group)
         yield from self._loose_money(books, short)
         for reason, links in unknown.items():
@@ -199,7 +206,7 @@ class Unbooked(RedFlag):
         """Return whether meetings wrote off, or say that others paid, as much as is missing."""
         said = [one for stated in link.sums for one in kinds.said_to_bypass(books, stated, link.missing)]
         if link.stated.item in ("debts", "receivables"):
-            said += kinds.said_of(books, link.stated, link.missing, _WRITTEN_OFF)
+            said += kinds.said_of(books, link.stated, link.missing, WRITTEN_OFF)
         return bool(said) and link.missing - covered(said, link.missing, spent) < self.least
 
     def _is_owed(self, books: Books, link: Link) -> bool:

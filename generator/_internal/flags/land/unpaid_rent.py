@@ -11,7 +11,7 @@ from generator._internal.checks.books.minutes.meetings import Meeting, lacks_min
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_apart
+from generator._internal.checks.books.wording import are_apart, without_others
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
@@ -267,6 +267,9 @@ class UnpaidRent(RedFlag):
             is_named = debt.is_named_in(text) and not books.once(citing_any)(text)
             return bool(is_named or debt.is_cited_in(text) or EVERYBODY.search(text))
 
+        def is_own(text: str) -> bool:
+            return names(without_others(text, debt.name, debt.row.leads))
+
         def may_name(text: str) -> bool:
             is_anybody = DELAY.search(text) and ANY_RENT.search(text) and not are_apart(debt.name, text)
             return names(text) or bool(is_anybody and not books.once(citing_any)(text))
@@ -282,7 +285,10 @@ class UnpaidRent(RedFlag):
                 return _("合同是会后才签的")
             return _("没有读到同意缓交这一笔")
 
-        return uncounted(books, debt.row, may_name, why, is_about)
+        # Meetings on other things are quoted only where there is none on its own.
+        return uncounted(books, debt.row, is_own, why, is_about) or uncounted(
+            books, debt.row, may_name, why, is_about
+        )
 
 
 def _subject(debt: Debt) -> str:

@@ -11,9 +11,10 @@ from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.flags.works.approved_prices import prices_beyond_meetings
 from generator._internal.flags.works.rises import CHANGE, Rise, rises_of
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, NotCompared
 
 
 class SettlementAboveContract(RedFlag):
@@ -28,6 +29,7 @@ class SettlementAboveContract(RedFlag):
         "会议同意了变更却没有写钱数的，列为没有比对。招标记录也没有合同价的，用中选价；都没有的不查。"
         "金额是比合同价多出的全部，含会议同意的那一部分。"
         "会议同意增加的钱只算一次：合同加价或别的工程用了的不再算，两次会议说同一个数的算一笔。"
+        "合同价或结算价比「决议」里的会议定的钱数多一成以上、多出的还没有付的，连同原话列为没有比对。"
     )
     why = N_("多报工程量，钱就在结算时多付出去。合同价里本来就有的水分，只有到现场量才看得出。")
     innocent = N_("经过同意的变更。会议记录里同意了这项工程的变更、钱数也够的，不提出；开标以前的会议不算。")
@@ -35,8 +37,9 @@ class SettlementAboveContract(RedFlag):
     needs = ("projects",)
     also_reads = ("tenders", "meeting")
 
-    def find(self, books: Books) -> Iterator[Flag]:
-        """Yield a flag for each project that is dearer than agreed."""
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each project that is dearer than agreed, and name prices above a meeting's sum."""
+        yield from self.on_minutes(books, prices_beyond_meetings(books))
         for rise in _unapproved(books, is_settlement=True):
             (row, *tenders), agreed, final = rise.rows, rise.before, rise.after
             link_note = rise.project.link_note if rise.project and tenders else ""

@@ -32,6 +32,7 @@ from generator._internal.checks.books.wording import (
     matter_of,
     names_matter,
     share_named,
+    without_others,
 )
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
@@ -54,6 +55,7 @@ class Matter(NamedTuple):
     """What was approved: the ``names`` and ``keys`` of the thing, and the meeting's ``words`` on it.
 
     ``act`` is the pattern of what was allowed, if that is not the thing itself; ``limit`` is its one sum.
+    ``others`` are the names of the things beside it in its table.
     """
 
     names: Sequence[str]
@@ -61,6 +63,7 @@ class Matter(NamedTuple):
     words: str = ""
     limit: Decimal | None = None
     act: str = ""
+    others: Sequence[str] = ()
 
 
 def later_on(
@@ -74,6 +77,7 @@ def later_on(
     has_topic, is_keyed = _names(books, matter, topic), not matter.keys.isdisjoint(books.citations(topic))
 
     def is_on(text: str) -> bool:
+        text = without_others(text, matter.names[0], matter.others) if matter.names else text
         # Half of a topic such as 南岭林地发包 may be only what is done, to any other thing.
         is_near = has_topic and (is_keyed or any(are_alike(text, name) for name in matter.names))
         return any(names_matter(text, name) for name in (*matter.names, *([topic] if is_near else ())))

@@ -27,6 +27,7 @@ _PERSON = lazy_regex(
     f"(?!余[下款额]|高标准|[陈全][欠部额]|季度)[{SURNAMES}](?:\\w(?![村组社路的年期沟湾坝])\\w|[^村组社路的年期沟湾坝])"
 )
 _ONLY_SURNAME = lazy_regex(f"[{SURNAMES}](?:[某*]+\\w?|大户|老板)")
+_COLLECTED = lazy_regex(r"([^\W由托]+)代为?[领收]")
 
 
 def begins_otherwise(name: str, text: str) -> bool:
@@ -52,6 +53,12 @@ def party_in(summary: str, *matters: str) -> str:
         if (firm or (starts and (is_firm(before) or is_person))) and not _ONLY_TRADE.fullmatch(before):
             return before
     return ""
+
+
+def collector_in(text: str) -> str:
+    """Return the person or firm that ``text`` says collected the money for another; "" if it names none."""
+    names: list[str] = _COLLECTED.findall(plain(text))
+    return next((name for name in names if _PERSON.fullmatch(name) or _FIRM.fullmatch(name)), "")
 
 
 def other_party(stated: StatedSum, summary: str, payee: str) -> str:
