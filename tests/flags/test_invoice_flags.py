@@ -43,6 +43,7 @@ READ = {
     "6": replace(ONE, seller="邻水县宏达建材有限公司"),
     "7": replace(ONE, number=OTHER, total=Decimal(-1000), is_red=True),
     "0": replace(ONE, number=OTHER, total=Decimal(500), buyer="xi村建材有限公司", day=None),
+    "8": replace(ONE, number=OTHER, total=Decimal(300), day=date(2026, 9, 1), seller="示范大酒店"),
     "1": replace(ONE, total=None, doubts=("total",)),
 }
 
@@ -93,6 +94,10 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         (["01 1000 a7"], ["short finance/2026-01:3 1000.00"]),
         (["01 1500 e0"], ["other-buyer finance/2026-01:3 1500.00"]),
         (["01 1000 f"], ["late finance/2026-01:3 1000.00"]),
+        (
+            ["01 1300 a8 付示范电脑公司电脑款"],
+            ["other-seller finance/2026-01:3 300.00", "late finance/2026-01:3 300.00"],
+        ),
         (["01 500 f", "04 500 f"], []),
         (["01 1000 1"], ["in-doubt finance/2026-01:3 1000.00"]),
     ],

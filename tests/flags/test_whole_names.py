@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 
 from generator._internal.checks.books.named_party import is_another, may_be
+from generator._internal.checks.books.phrases.own_bodies import is_of_other_kind
 from generator._internal.flags.evidence.invoices import InvoiceLate, InvoiceOtherBuyer, InvoiceOtherSeller
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.own_interest import OfficerOnWelfare
@@ -174,3 +175,15 @@ def test_a_household_is_listed_twice_however_the_list_writes_it(tmp_path, first,
     lists = subsidies("2026Q1--farmland", f"一组,{first},2", f"一组,{again},3")
 
     assert outcome(ListedTwice(), books_of(tmp_path, {}, private=lists), 3, 330) == expected
+
+
+@pytest.mark.parametrize("body", ["社区居民委员会", "居委会", "社区股份经济合作社"])
+def test_a_community_of_the_villages_name_is_not_surely_the_village(tmp_path, body):
+    books = invoiced(tmp_path, buyer=f"示范县东山镇xi{body}")
+
+    assert outcome(InvoiceOtherBuyer(), books, 3, 900) == NOTE
+
+
+@pytest.mark.parametrize(("name", "is_other"), [("枫林村村民委员会", True), ("枫林社区居委会", False)])
+def test_a_village_of_the_communitys_name_is_not_surely_the_community(name, is_other):
+    assert is_of_other_kind(name, "枫林社区") == is_other

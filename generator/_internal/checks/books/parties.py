@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from generator._internal.checks.books.fitted_parties import FittedParties, fitted_parties
 from generator._internal.checks.books.phrases.own_bodies import (
+    is_of_other_kind,
     is_own_body,
     lies_elsewhere,
     lies_here,
@@ -44,7 +45,9 @@ def parties_of(books: Books, entry: LedgerEntry) -> Parties:
 def is_ours(books: Books, name: str) -> bool:
     """Return whether ``name`` is a body of this village, and not of a namesake."""
     village, county = books.village.name, books.config.settings.county_name
-    return is_own_body(name, village) and lies_here(name, village, books.once(_township), county)
+    if not is_own_body(name, village) or is_of_other_kind(name, village):
+        return False
+    return lies_here(name, village, books.once(_township), county)
 
 
 def may_be_ours(books: Books, name: str) -> bool:

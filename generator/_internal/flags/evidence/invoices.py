@@ -117,6 +117,11 @@ def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
     return found
 
 
+def _share(entry: LedgerEntry, invoices: Iterable[Invoice]) -> Decimal:
+    """Return how much of a payment rests on ``invoices``; all of it if the amount of one is unknown."""
+    return min(entry.amount, sum((abs(one.most or entry.amount) for one in invoices), Decimal(0)))
+
+
 def _most_shared(limits: Iterable[Limits]) -> str:
     return Counter(number for one in limits for number in one).most_common(1)[0][0]
 
@@ -304,7 +309,7 @@ class InvoiceOtherBuyer(RedFlag):
     rule = N_(
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
         "要整个名称都是才算本村：村名后面是人名、公司或养殖场的不是；看不出是不是的，列为没有比对。"
-        "一年里同一个购买方算一条。"
+        "同名的村和社区不一定是一家，也列为没有比对。一年里同一个购买方算一条。"
         "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
@@ -336,10 +341,7 @@ class InvoiceOtherBuyer(RedFlag):
         reason = _("有的发票，购买方带着本村的村名，看不出是不是本村的村委会、集体或小组。")
         yield from self.unproved(books, reason, unsure)
         for group in groups.values():
-            amount = sum(
-                (min(e.amount, sum((abs(i.most or e.amount) for i in own), Decimal(0))) for e, own in group),
-                Decimal(0),
-            )
+            amount = sum((_share(entry, own) for entry, own in group), Decimal(0))
             message = _(
                 "尾号 {number} 的发票，购买方不是本村；开给这个购买方的有 {count} 笔，共 {amount} 元。"
             )
@@ -361,7 +363,7 @@ class InvoiceOtherSeller(RedFlag):
         "而地名、字号、行业不一样。二维码里没有销售方，只有照片的不比。"
         "「晨光文具」这样以行业结尾的简称也算单位。列为没有比对的：简称和销售方只是相像的，"
         "账上名称的字依次都在销售方名称里的，收款方是个人或看不出是单位的，账上没有写收款方的，"
-        "销售方的整个名称是税务、财政、银行这类代开、代收单位的。"
+        "销售方的整个名称是税务、财政、银行这类代开、代收单位的。金额是这些发票的，不超过付的钱。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
@@ -377,18 +379,14 @@ class InvoiceOtherSeller(RedFlag):
         unnamed: list[_Invoiced] = []
         for one in books.once(_invoiced):
             entry, payee = one.entry, parties_of(books, one.entry).payee
-            if other := next(
-                (i for i in one.invoices if is_other_seller(entry.summary, payee, i.seller)), None
-            ):
+            if others := [i for i in one.invoices if is_other_seller(entry.summary, payee, i.seller)]:
                 message = _("尾号 {number} 的发票，销售方不是账上写的那一家。")
-                yield self.flag([entry.row], entry.amount, message.format(number=other.short_number))
-            elif other := next(
-                (i for i in one.invoices if is_unlike_in_full(entry.summary, payee, i.seller)), None
-            ):
+                message = message.format(number=others[0].short_number)
+                yield self.flag([entry.row], _share(entry, others), message)
+            elif others := [i for i in one.invoices if is_unlike_in_full(entry.summary, payee, i.seller)]:
                 message = _("尾号 {number} 的发票，销售方和账上写的名称不完全一样，可能是另一家。")
-                yield self.flag(
-                    [entry.row], entry.amount, message.format(number=other.short_number), is_likely=True
-                )
+                message = message.format(number=others[0].short_number)
+                yield self.flag([entry.row], _share(entry, others), message, is_likely=True)
             else:
                 shown = {is_shown_seller(entry.summary, payee, i.seller) for i in one.invoices if i.seller}
                 if False in shown:
@@ -439,7 +437,7 @@ class InvoiceLate(RedFlag):
     question = N_("付款的时候凭的是什么？")
     rule = N_(
         "开票日期比付款晚 {invoice_days} 天以上。分次付的，从最后一次算起；一半以上早就付了的，列为没有比对。"
-        "开票日期比付款早一年以上的，也列为没有比对。"
+        "开票日期比付款早一年以上的，也列为没有比对。金额是这些发票的，不超过付的钱。"
     )
     why = N_("事后补开的发票，可能只是为了把账做平。")
     innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
@@ -456,13 +454,9 @@ class InvoiceLate(RedFlag):
         last = {invoice.number: one for one in books.once(_invoiced) for invoice in one.invoices}
         asked: set[_Invoiced] = set()
         for one in books.once(_invoiced):
-            waits = (
-                ((i.day - one.entry.day).days, i.short_number)
-                for i in one.invoices
-                if i.day and last[i.number] is one
-            )
-            days, number = max(waits, default=(0, ""))
-            if days > self.invoice_days:
+            waits = {i: (i.day - one.entry.day).days for i in one.invoices if i.day and last[i.number] is one}
+            if late := [invoice for invoice, days in waits.items() if days > self.invoice_days]:
+                days, number = max((waits[invoice], invoice.short_number) for invoice in late)
                 message = _(
                     "尾号 {number} 的发票是付款 {days} 天以后开的，超过 {line} 天（{whose}）。"
                 ).format(
@@ -472,7 +466,7 @@ class InvoiceLate(RedFlag):
                     whose=self.whose("invoice_days", books.config),
                 )
                 asked.add(one)
-                yield self.flag([one.entry.row], one.entry.amount, message)
+                yield self.flag([one.entry.row], _share(one.entry, late), message)
         ahead: dict[Invoice, list[LedgerEntry]] = {}
         for one in (one for one in books.once(_invoiced) if one not in asked):
             for i in one.invoices:

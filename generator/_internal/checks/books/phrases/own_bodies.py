@@ -45,6 +45,15 @@ def may_be_own_body(name: str, village: str) -> bool:
     return is_own_body(name, village) or (bool(_LIKE_A_BODY.search(rest)) and not is_other)
 
 
+def is_of_other_kind(name: str, village: str) -> bool:
+    """Return whether ``name`` has 社区 for 村 or the reverse, as a neighbour or an old name may."""
+    stem, text = re.escape(_stem(village)), plain(name)
+    is_rural, is_urban = (re.search(stem + kind, text) for kind in ("(?:村|嘎查)", "(?:社区|居民?委)"))
+    if village.endswith("社区"):
+        return bool(is_rural and not is_urban)
+    return village.endswith(("村", "嘎查")) and bool(is_urban and not is_rural)
+
+
 def _parts(name: str) -> list[str]:
     return [part for part in re.split("[()]", plain(name)) if part]
 
