@@ -241,3 +241,24 @@ def test_a_household_that_stands_three_times_is_named_with_all_its_rows(tmp_path
     [flag] = ListedTwice().find(books_of(tmp_path, {}, private=farmland(*["一组,向某子,4.15"] * 3)))
 
     assert "第 2、3、4 行" in flag.message
+
+
+@pytest.mark.parametrize(
+    ("now", "is_flag"),
+    [
+        (["一组,向某寅,5.22"], True),
+        (["三组,向某丑,5.22"], True),
+        (["三组,向某寅,5.22"], True),
+        (["三组,向某丑,5.20"], True),
+        (["一组,向某寅,5.20"], True),
+        (["一组,向某寅,0.72"], False),
+        ([], False),
+    ],
+)
+def test_a_household_that_only_changed_its_head_or_group_has_given_up_no_land(tmp_path, now, is_flag):
+    lists = farmland("一组,向某子,3", "一组,向某丑,5.22", stem="2025Q1--farmland")
+    books = books_of(tmp_path, {}, private=lists | farmland("一组,向某子,7.5", *now))
+
+    [one] = GrowingArea().find(books)
+
+    assert isinstance(one, NotCompared) != is_flag

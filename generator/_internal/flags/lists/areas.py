@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from operator import attrgetter
 from statistics import median
@@ -27,8 +27,16 @@ _FEWEST = 5
 _NEAR = Decimal("0.05")
 # Why an area that would be asked about is only listed.
 _RENTED = N_("合同表里有和这一户同名的承包方，面积也大致够，没有提出；是不是这一户、这块地，无法核对。")
-_MOVED = N_("一户的面积变大了，别的户合起来相应减少，当作了流转；那些户是不是真的转出了地，无法核对。")
+_MOVED = N_(
+    "一户的面积变大了，同组或全村别的户合起来相应减少，当作了流转；那些户是不是真的转出了地，无法核对。"
+)
 _Passed = dict[str, list[tuple[Row, Decimal]]]
+# By what a household is known again under another head or group, the surest first.
+_SAME_HOUSEHOLD: tuple[Callable[[ListEntry], Hashable], ...] = (
+    lambda entry: entry.household[1],
+    lambda entry: (entry.household[0], entry.quantity),
+    lambda entry: entry.quantity,
+)
 
 
 class _Year:
@@ -121,6 +129,7 @@ class GrowingArea(_AreaFlag):
         "只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。承包合同够八成面积就算有，"
         "水面的合同不算。金额是增加的面积领到的补贴。"
         "同组或全村别的户减少的够八成，就算相应减少。上一年名单上没有的户，和换了组、改了名的，不比。"
+        "新上名单的户，面积抵掉别的户的减少；和下了名单的一户同名或面积相同的，算在那一户的组里。"
     )
     why = N_("每年多报一点，单看哪一年都不显眼。")
     innocent = N_("种了别人的地。别的户相应减少了，或者合同表里有这一户的承包合同的，列为没有比对。")
@@ -286,9 +295,10 @@ class _Steps:
             ratios = [now[key].quantity / then[key].quantity for key in then if key in now]
             self.ratios.append(max(median(ratios), Decimal(1)) if len(ratios) >= _FEWEST else Decimal(1))
             own = {key: (now[key].quantity if key in now else 0) - then[key].quantity for key in then}
-            totals: dict[str | None, Decimal] = {None: sum(own.values(), ZERO)}
-            for (group, _name), change in own.items():
-                totals[group] = totals.get(group, ZERO) + change
+            totals: dict[str | None, Decimal] = {}
+            for group, change in (*((key[0], one) for key, one in own.items()), *_newcomers(now, then)):
+                for scope in (group, None):
+                    totals[scope] = totals.get(scope, ZERO) + change
             self._changes.append((own, totals))
             year = year.before
 
@@ -299,6 +309,29 @@ class _Steps:
             sum(own[household] - totals[scope] for own, totals in changes) * 5 >= area * 4
             for scope in (household[0], None)
         )
+
+
+def _newcomers(
+    now: Mapping[Household, ListEntry], then: Mapping[Household, ListEntry]
+) -> Iterator[tuple[str, Decimal]]:
+    """Yield the area of each household that is new on a list, with the group of the one that it may be.
+
+    A household whose head or group changed leaves one list and enters the next, and has given up nothing.
+    """
+    left = [entry for key, entry in then.items() if key not in now]
+    entered = [entry for key, entry in now.items() if key not in then]
+    for mark_of in _SAME_HOUSEHOLD:
+        waiting: dict[Hashable, list[ListEntry]] = {}
+        for entry in left:
+            waiting.setdefault(mark_of(entry), []).append(entry)
+        unpaired = []
+        for entry in entered:
+            if earlier := waiting.get(mark_of(entry)):
+                yield earlier.pop().household[0], entry.quantity
+            else:
+                unpaired.append(entry)
+        left, entered = [entry for own in waiting.values() for entry in own], unpaired
+    yield from ((entry.household[0], entry.quantity) for entry in entered)
 
 
 def _newest_years(books: Books) -> list[_Year]:
