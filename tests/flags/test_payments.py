@@ -14,7 +14,7 @@ from generator._internal.flags.payments.perks import FestivalPayouts, Hospitalit
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.payments.shared_payees import SharedPayee
-from generator._internal.model.flag import NotCompared
+from generator._internal.model.flag import Flag, NotCompared
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties, roster
 
@@ -257,4 +257,5 @@ def test_one_builder_with_most_untendered_works_is_a_question_in_each_village(
         books = books_of(tmp_path, {"projects/2026.csv": PROJECTS + rows}, slug=slug)
         facts += SharedPayee().facts(books)
 
-    assert [flag.amount for flag in SharedPayee().compare(facts, books.config)] == [45000] * count
+    flags = (one for one in SharedPayee().compare(facts, books.config) if isinstance(one, Flag))
+    assert [flag.amount for flag in flags] == [45000] * count

@@ -215,3 +215,31 @@ def test_two_parts_of_one_work_are_asked_or_named_whoever_builds_them(
     first = PART | {"项目": "四组产业路路基", "施工单位": "永固工程队", "预算": 92000}
     files = table("projects/2026", first, PART | {"项目": work, "施工单位": builder, "预算": price})
     assert said(SplitWorks(), books_of(tmp_path, files)) == expected
+
+
+def shared(root, cells, price=46000):
+    """Return what is said where three villages have one builder, and the last one's row has ``cells``."""
+    rule, facts = SharedPayee(), []
+    work = {"项目": "村道维修", "预算": price, "合同价": price, "施工单位": "张大勇", "开工日": "2026-05-08"}
+    for slug, own in zip("abc", ({}, {}, cells), strict=True):
+        books = books_of(root, table("projects/2026", work | own), slug=slug)
+        facts += rule.facts(books)
+    return list(rule.compare(facts, books.config))
+
+
+@pytest.mark.parametrize("builder", ["张大勇班组", "张大勇施工班组", "张大勇等", "张大勇等3人"])
+def test_a_crew_is_likely_the_builder_after_whom_it_is_called(tmp_path, builder):
+    flags = shared(tmp_path, {"施工单位": builder})
+
+    assert [(flag.village, flag.is_likely) for flag in flags] == [(slug, True) for slug in "abc"]
+
+
+def test_a_day_of_opening_without_any_tender_record_leaves_a_note_on_the_shared_builder(tmp_path):
+    notes = shared(tmp_path, {"开标日": "2026-04-20"})
+
+    assert [(note.village, note.amount) for note in notes] == [(slug, 46000) for slug in "abc"]
+    assert all("开标日" in note.reason and "第 2 行" in note.reason for note in notes)
+
+
+def test_works_below_the_line_leave_no_note_on_their_day_of_opening(tmp_path):
+    assert not shared(tmp_path, {"开标日": "2026-04-20"}, price=9000)

@@ -22,6 +22,10 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
+
+# A crew is called after its leader: 赵三班组, 赵三等5人.
+_AFTER_LEADER = lazy_regex(r"(?<=..)(?:(?:施工|劳务|[泥瓦木]工)?班组|等(?:[\d一二两三四五六七八九十]*人)?)$")
 
 
 @dataclass(slots=True, eq=False)
@@ -106,7 +110,7 @@ def firm_name(name: str) -> str:
 
 def firms_of(builders: Iterable[str]) -> dict[str, str]:
     """Return for each spelling of a builder the firm that it means, as that was first written."""
-    parties = {builder: firm_name(builder) for builder in builders}
+    parties = {builder: _AFTER_LEADER.sub("", firm_name(builder)) for builder in builders}
     firms = party_groups(parties.values())
     return {builder: firms[party] for builder, party in parties.items()}
 
