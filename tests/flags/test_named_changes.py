@@ -128,3 +128,31 @@ def test_a_commitment_that_is_written_anew_for_the_same_rows_is_not_asked_about(
     put(root, {name: text + "\n" for name, text in sealed(20, "17600.00", "a").items()})
 
     assert not asked(root)
+
+
+def test_a_flag_gives_the_old_and_the_new_words_of_a_changed_row(root: Path):
+    put(root, leases({"标的": "后山果园", "关系": "村干部近亲属"}, {"标的": "晒场", "年租金": 9000}))
+    (message,) = asked(root)
+
+    assert "标的 二组鱼塘 → 后山果园" in message and "→ 村干部近亲属" in message
+
+
+def test_a_flag_names_a_column_whose_words_are_too_long_to_quote(root: Path):
+    put(root, leases({"备注": "另行约定" * 16, "年租金": 9000}))
+    (message,) = asked(root)
+
+    assert "备注改了" in message and "另行约定" not in message
+
+
+def test_a_flag_names_the_columns_of_the_changed_rows_that_it_does_not_quote(root: Path):
+    plots = [{"标的": f"{n}号地"} for n in range(9)]
+    put(root, leases(*plots), "2026-10-02")
+    put(root, leases(*(one | {"年租金": 9000} for one in plots[:8]), plots[8] | {"关系": "村干部近亲属"}))
+
+    assert any("其余几处改的栏：关系。" in message for message in asked(root))
+
+
+def test_the_report_says_what_the_lack_of_a_publication_log_hides(root: Path):
+    printed = cunwu("flags", "qingshi", cwd=root).stdout
+
+    assert printed.count("没有公开日志") == 1 and "登记簿里删去" in printed

@@ -1,4 +1,4 @@
-"""Words the old and the new figures, days, parties, categories and decisions of a correction's rows."""
+"""Words what a correction changed in its rows: each column, with old and new where they are public."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.moved_money import changed_cells
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.receipt import ROLE
 
 DECISION = "决议"
-_ROLES = ("measure", "entity", "account", "category")
-_MOST_ROWS = 8
+_MOST_ROWS, _LONGEST_QUOTE = 8, 60
 
 
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
@@ -24,32 +24,41 @@ def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     item = correction.subject.item
     if item is None or not any(one.entered.changed for one in correction.changes.tables):
         return ""
-    said = []
+    said: list[str] = []
+    rest: list[list[CellChange]] = []
     for table in books.masked(correction).tables:
         for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
-            cells = (cell for cell in changed_cells(row, table) if _is_named(cell.column, item))
-            if words := _("，").join(_old_and_new(cell, books) for cell in cells):
+            cells = [x for x in changed_cells(row, table) if x.column not in (LIST_DIGEST, _(LIST_DIGEST))]
+            if cells and len(said) == _MOST_ROWS:
+                rest.append(cells)
+            elif words := _("，").join(_change_of(cell, item, books) for cell in cells):
                 place = translate_term(table.part) or _("原第 {line} 行").format(line=row.before.line)
                 is_head = not (table.part or table.schema.fields)
                 said.append(words if is_head else _("{place}（{words}）").format(place=place, words=words))
-    listed = _("；").join(said[:_MOST_ROWS])
-    if len(said) > _MOST_ROWS:
-        listed = _("{rows}等 {count} 处").format(rows=listed, count=len(said))
-    return _("改过的：{rows}。").format(rows=listed) if said else ""
+    listed, others = _("；").join(said), ""
+    if rest:
+        listed = _("{rows}等 {count} 处").format(rows=listed, count=len(said) + len(rest))
+        columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
+        others = _("其余几处改的栏：{columns}。").format(columns=_("、").join(columns))
+    return _("改过的：{rows}。").format(rows=listed) + others if said else ""
 
 
-def _is_named(column: str, item: DisclosureItem) -> bool:
-    """Return whether a change in ``column`` is quoted; what is compared of a list are its public facts."""
-    if item.is_private:
-        return column not in (LIST_DIGEST, _(LIST_DIGEST))
-    return column in (DECISION, *PARTIES) or any(
-        field.is_numeric or field.type == "date" or field.role in _ROLES
-        for field in item.all_fields
-        if field.name == column and not field.privacy
-    )
+def _is_quoted(cell: CellChange, item: DisclosureItem) -> bool:
+    """Return whether a change is given with its texts; what is compared of a list are its public facts."""
+    if item.is_private or cell.column in (DECISION, *PARTIES):
+        return True
+    fields = [field for field in item.all_fields if field.name == cell.column]
+    is_public = bool(fields) and not any(field.privacy or field.role in ("person", ROLE) for field in fields)
+    return is_public and max(len(cell.before), len(cell.after)) <= _LONGEST_QUOTE
 
 
-def _old_and_new(cell: CellChange, books: CorrectedBooks) -> str:
+def _column_of(cell: CellChange) -> str:
+    return translate_term(redact_text(cell.column))
+
+
+def _change_of(cell: CellChange, item: DisclosureItem, books: CorrectedBooks) -> str:
+    if not _is_quoted(cell, item):
+        return _("{column}改了").format(column=_column_of(cell))
     texts = (redact_text(text, cell.column) for text in (cell.before, cell.after))
     old, new = (quoted(books, text, ()) or _("（空）") for text in texts)
-    return f"{translate_term(cell.column)} {old} → {new}"
+    return f"{_column_of(cell)} {old} → {new}"

@@ -1,0 +1,53 @@
+"""What happens to a published list of persons is asked about, unless personal data is erased."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator import api
+from tests.support.publish.listed_county import county_with_list
+from tests.support.publish.shown_county import LIST, PERSONS, VILLAGE, ShownCounty
+
+pytestmark = pytest.mark.slow
+SEAL = f"{VILLAGE}/subsidy/2026Q2--elderly.sealed.yaml"
+
+
+def asked(county: ShownCounty) -> list[str]:
+    return [flag["message"] for flag in api.flags(county.root) if "改过" in flag["message"]]
+
+
+def test_a_commitment_that_was_removed_is_asked_about(tmp_path: Path):
+    county = county_with_list(tmp_path)
+    (county.root / SEAL).unlink()
+    county.publish()
+
+    (message,) = asked(county)
+
+    assert "高龄津贴" in message and "金额不明" in message
+
+
+def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(tmp_path: Path):
+    county = county_with_list(tmp_path)
+    county.edit("site_config/county.yaml", "2026-09-25", "2026-12-01")
+    county.run("privacy", "expire")
+    county.publish()
+
+    assert not (county.root / LIST).exists() and not asked(county)
+
+
+def test_a_list_that_was_purged_from_the_history_is_not_asked_about(tmp_path: Path):
+    county = county_with_list(tmp_path)
+    county.git("add", "--force", LIST)
+    county.commit()
+    why = ("--kind", "listed-name", "--role", "县管理员", "--reason", "误交名单", "--unsigned", "--yes")
+    county.run("privacy", "purge", "--file", LIST, *why)
+    county.write(LIST, PERSONS)  # still posted, and kept outside the history
+    county.publish()
+
+    assert not county.git("log", "--all", "--", LIST) and not asked(county)
+
+
+def test_a_county_with_a_publication_log_is_not_told_that_it_has_none(tmp_path: Path):
+    assert "没有公开日志" not in county_with_list(tmp_path).run("flags", "qingshi")
