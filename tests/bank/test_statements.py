@@ -883,3 +883,33 @@ def test_an_unbooked_payment_and_an_unbooked_receipt_of_one_amount_mention_each_
     paid, received = only_at_bank(village, ("2026-01-05", -20000, "转账"), ("2026-01-25", 20000, "转账"))
 
     assert "2026-01-25" in paid and "2026-01-05" in received
+
+
+def test_unbooked_interest_and_fees_weigh_as_much_as_the_larger_direction(village):
+    only_at_bank(village, ("2026-01-24", 900, "结息"), ("2026-01-25", -870, "手续费"))
+
+    assert [one.amount for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)] == [900]
+
+
+def on_officers(village, moves) -> list[Decimal | None]:
+    village.files |= roster()
+    village.left(moves)
+    notes = [one for one in OnlyAtBank().find(village.books()) if not isinstance(one, Flag)]
+    assert "甲青松" not in repr(notes)
+    return [one.amount for one in notes if "村干部" in one.reason]
+
+
+def test_a_reversed_line_to_an_officers_name_says_so(village):
+    own = ("2026-01-12", -800, "转账@甲青松"), ("2026-01-13", 800, "冲正@甲青松")
+    others = ("2026-01-14", -70, "转账"), ("2026-01-15", 70, "冲正")
+
+    assert on_officers(village, [*MOVES, *own, *others]) == [800]
+
+
+@pytest.mark.parametrize(
+    ("entry", "amounts"), [("付保洁员工资,环境卫生", [3600]), ("付1月报酬,干部报酬", [])]
+)
+def test_anothers_wages_that_went_to_an_officers_name_say_so(tmp_path, entry, amounts):
+    village = Village(tmp_path, f"2026-01-10,{entry},,3600.00")
+
+    assert on_officers(village, [("2026-01-10", -3600, "工资@甲青松")]) == amounts

@@ -27,8 +27,10 @@ from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
 
 _USUAL_DELAY = timedelta(days=15)
+_WAGES = lazy_regex("工资|报酬|误工")
 
 
 class _BankFlag(RedFlag):
@@ -142,18 +144,32 @@ def _said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:
     return said.format(day=other.day)
 
 
-def _by_direction(lines: Sequence[Line]) -> str:
+def _in_and_out(lines: Sequence[Line]) -> tuple[Decimal, Decimal]:
     """Return how much ``lines`` brought in and how much they took out."""
-    sums = (
-        (_("收入 {amount} 元"), sum((x.amount for x in lines if x.amount > 0), Decimal(0))),
-        (_("支出 {amount} 元"), sum((-x.amount for x in lines if x.amount < 0), Decimal(0))),
+    return (
+        sum((x.amount for x in lines if x.amount > 0), Decimal(0)),
+        sum((-x.amount for x in lines if x.amount < 0), Decimal(0)),
     )
+
+
+def _by_direction(lines: Sequence[Line]) -> str:
+    sums = zip((_("收入 {amount} 元"), _("支出 {amount} 元")), _in_and_out(lines), strict=True)
     return _("，").join(said.format(amount=money(amount)) for said, amount in sums if amount)
 
 
 def _has_officer(books: Books, lines: Sequence[Line]) -> bool:
     """Return whether the bank gives one of ``lines`` a party with an officer's name."""
     return any(x.party and not x.row and officers_named(books, x.party, x.day) for x in lines)
+
+
+def _is_due_to_officers(books: Books, line: Line, match: Sequence[Line]) -> bool:
+    """Return whether a row of the ledger is officers' pay, or a payout in which one has his share."""
+    if line.row is None or not is_for_many(line.text):
+        return False
+    words = "，".join((line.row.role("category"), line.text, line.party))
+    if "干部" in words or officers_named(books, words, line.day):
+        return True
+    return not _WAGES.search(line.text) and len({x.party for x in match if not x.row}) > 1
 
 
 def _said_of_officer(books: Books, lines: Sequence[Line]) -> str:
@@ -212,9 +228,11 @@ class OnlyAtBank(_BankFlag):
     title = N_("银行有，账上没有")
     question = N_("银行的这一笔，为什么没有记账？")
     rule = N_(
-        "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条，收入和支出分开写。"
+        "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条，收入和支出分开写，"
+        "金额取大的一边。"
         "有说明而正好相抵的几笔、写着冲正的一出一进、只是金额相同而还没有人确认的，列为没有比对。有人确认过的不问。"
-        "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是报酬的，列为没有比对。"
+        "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是干部报酬的，列为没有比对；"
+        "发给许多人的分红、补贴不算。"
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
@@ -247,7 +265,7 @@ class OnlyAtBank(_BankFlag):
             charges = [item for item in items if is_charge[item]]
             for group in filter(None, (*([item] for item in items if not is_charge[item]), charges)):
                 lines = [item.line for item in group]
-                amount = sum((abs(line.amount) for line in lines[1:]), abs(lines[0].amount))
+                amount = max(_in_and_out(lines))
                 message = (
                     _("{entity}的账户 {month}有 {count} 笔手续费、利息，账上没有：{sums}。")
                     if group is charges
@@ -290,14 +308,17 @@ class OnlyAtBank(_BankFlag):
         if own := [
             match
             for match in dict.fromkeys((*doubts, *_unproved(results)))
-            if _has_officer(books, match) and any(x.row and not is_for_many(x.text) for x in match)
+            if _has_officer(books, match)
+            and any(x.row and not _is_due_to_officers(books, x, match) for x in match)
         ]:
             reason = _("有的账只凭金额和银行对上，而对账单上的对方户名里有和村干部相同的姓名。")
             yield self.on_matches(books, reason, own)
         at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
-        if undone := [match for match in at_bank if match[0].account == match[-1].account]:
-            reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
-            yield self.on_matches(books, reason, undone)
+        undone: dict[str, list[Sequence[Line]]] = {}
+        for match in (match for match in at_bank if match[0].account == match[-1].account):
+            undone.setdefault(_said_of_officer(books, match), []).append(match)
+        reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
+        yield from (self.on_matches(books, reason + said, matches) for said, matches in undone.items())
 
 
 def _unproved(results: Sequence[Reconciliation]) -> list[tuple[Line, ...]]:
