@@ -41,3 +41,13 @@ def test_a_stale_payee_casts_doubt_only_on_the_month_that_a_rule_reads(tmp_path,
     [flag] = village_flags(books_of(tmp_path, files, private=stale)).flags
 
     assert (flag.name, bool(flag.caveat)) == ("no-receipt", is_unsure)
+
+
+@pytest.mark.parametrize(
+    ("summary", "amounts"),
+    [("购分红大会用桌椅", [4650]), ("发放分红", []), ("购农机贷款利息第一期", []), ("预支购材料款", [])],
+)
+def test_a_thing_bought_for_a_dividend_needs_a_receipt(tmp_path, summary, amounts):
+    books = books_of(tmp_path, ledger(*BACKED, f"2026-03-10,{summary},其他支出,,4650"))
+
+    assert [one.amount for one in NoReceipt().find(books) if isinstance(one, Flag)] == amounts

@@ -33,6 +33,9 @@ from generator._internal.system.lazy_regex import lazy_regex
 _STANDING = affirmed("合同|协议|纪要|决议|通知|文件|方案")
 _ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
 _NEEDS_NONE = affirmed("利息|手续费|分红|[还偿].*[借贷]|预支|暂借|借支")
+# What stands before and after such a word that only says what a thing was bought for: 购分红大会用桌椅.
+_BUYING = lazy_regex("(?:支?付)?[^借贷，；]{0,4}[购买][^借贷，；]*")
+_THING = lazy_regex(r"(?![款金费第到]|支出)[\u4e00-\u9fff]{2}")
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
 _HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
@@ -234,7 +237,7 @@ class NoReceipt(RedFlag):
         "整月的票据附在一起的，或者最近的几笔都还没有附的，不比。"
         "这几笔已经因为没有会议决定而提出的，并在那一条里问。"
         "付的是什么、付给谁，只看摘要的字面（小额的也看备注），不另行核对："
-        "写着手续费、分红、预支的也不算；写着工资、保洁的，收款方记的是商店、公司才算。"
+        "写着手续费、分红、预支的也不算，为这些事买东西的照样算；写着工资、保洁的，收款方记的是商店、公司才算。"
         "写着慰问、奖励、救助的，和付给农户的一样；补偿不论多少也一样，征地补偿表里分配到户的不算。"
         "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，列为没有比对。"
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
@@ -323,7 +326,7 @@ class NoReceipt(RedFlag):
         return kind is not None and len(books.once(_billed_months)[kind[0]]) > 1
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
-        if entry.amount < self.least or entry.category in PAY or _NEEDS_NONE.search(entry.summary):
+        if entry.amount < self.least or entry.category in PAY or _needs_none(entry.summary):
             return False
         if _WAGES.search(entry.summary):
             return _is_to_supplier(books, entry)
@@ -336,6 +339,13 @@ class NoReceipt(RedFlag):
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
         is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(words)
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
+
+
+def _needs_none(summary: str) -> bool:
+    """Return whether a summary speaks of money for which nobody writes a bill, and not of a purchase."""
+    if (word := _NEEDS_NONE.search(summary)) is None:
+        return False
+    return not (_BUYING.fullmatch(summary, 0, word.start()) and _THING.match(summary, word.end()))
 
 
 def _billed_months(books: Books) -> dict[str, set[date]]:
