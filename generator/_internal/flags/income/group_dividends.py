@@ -17,7 +17,7 @@ from generator._internal.model.table import ZERO
 def beyond_shares(books: Books, link: Link) -> Iterator[tuple[Row, list[LedgerEntry], Decimal]]:
     """Yield each group's row with the entries that name it alone, and by how much they exceed its share."""
     plan = link.stated.row
-    groups = [row for row in books.rows("distribution", "各组分配") if row.resource is plan.resource]
+    groups = _groups_of(books, plan)
     paid: dict[Row, list[LedgerEntry]] = {}
     for entry in (one for one in link.all_entries if one not in link.shared and one not in link.mixed):
         text = f"{entry.summary}，{parties_of(books, entry).payee}"
@@ -31,6 +31,16 @@ def beyond_shares(books: Books, link: Link) -> Iterator[tuple[Row, list[LedgerEn
             entries,
             total_of(entries) - (row.number("金额") or ZERO) - (plan.number("其他分配") or ZERO),
         )
+
+
+def shares_named(books: Books, link: Link, entry: LedgerEntry) -> list[Decimal]:
+    """Return the shares in the plan of the groups that an entry names."""
+    groups = _groups_of(books, link.stated.row)
+    return [row.number("金额") or ZERO for row in groups if _names(entry.summary, row.text("组"))]
+
+
+def _groups_of(books: Books, plan: Row) -> list[Row]:
+    return [row for row in books.rows("distribution", "各组分配") if row.resource is plan.resource]
 
 
 def _names(text: str, group: str) -> bool:

@@ -8,9 +8,13 @@ from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import subject_of
 from generator._internal.flags.income.household_payees import is_to_business
+from generator._internal.system.lazy_regex import lazy_regex
 
 TO_HOUSEHOLDS = affirmed("兑[付现]|分配|发|[农到各]户|村民")
+# All that the last payout may say, if it does not name the compensation again.
+_THE_REST = lazy_regex("兑[付现]|补?发放?|[剩其]余|余下|最后|[农到各]?户|给")
 
 
 def household_payouts(books: Books) -> set[LedgerEntry]:
@@ -18,7 +22,9 @@ def household_payouts(books: Books) -> set[LedgerEntry]:
     left, found = _shares(compensation_rows(books)), set[LedgerEntry]()
     for entry in books.payments if left else ():
         text = entry.summary
-        if entry.amount <= left and kinds.COMPENSATION.words.search(text) and TO_HOUSEHOLDS.search(text):
+        is_rest = bool(found) and entry.amount == left and not _THE_REST.sub("", subject_of(text))
+        is_named = is_rest or kinds.COMPENSATION.words.search(text)
+        if entry.amount <= left and is_named and TO_HOUSEHOLDS.search(text):
             left -= entry.amount
             found.update(() if is_to_business(books, entry) else [entry])
     return found

@@ -15,7 +15,7 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import same_party
-from generator._internal.checks.books.stated_sums import WORKS, figures_of
+from generator._internal.checks.books.stated_sums import DIVIDEND, WORKS, figures_of
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -27,6 +27,7 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.counter_entries import may_undo_proceeds
+from generator._internal.flags.income.group_dividends import shares_named
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
 from generator._internal.flags.income.uncounted_meetings import undecided
@@ -387,7 +388,7 @@ class RoundSum(RedFlag):
     rule = N_(
         "一笔不少于 {least} 元、正好是整千元的支出，没有票据，没有会议决定，不在工程项目表和债权债务表里，"
         "也没有写出数量乘单价。报酬、退还账上收过的押金不算。"
-        "别的表里写着这个数的（分配方案里各组的金额也算，一个数只抵一笔），付给施工单位、算在一项工程「已付」里的，和兑付给农户、"
+        "别的表里写着这个数的（分配方案里各组的金额、摘要写到的几个组的合计也算，一个数只抵一笔），付给施工单位、算在一项工程「已付」里的，和兑付给农户、"
         "合计不超过「分配到户」的征地款，也不算。"
         "已经作为拆开付的支出、没有会议决定的大额支出提出的，并在那一条里问。"
         "cunwu export 写出的 round_sums.sql 列出全部这样的整数，不看有没有依据。"
@@ -444,7 +445,7 @@ def _returned_deposits(books: Books) -> set[LedgerEntry]:
 
 
 def _stated_payments(books: Books) -> set[LedgerEntry]:
-    """Return the payments that are exactly a sum which a record states, or a piece of it, each piece once."""
+    """Return the payments that are exactly a sum which a record states, or pieces of it, each piece once."""
     found = set()
     for link in books.once(all_links):
         stated, pieces = link.stated, Counter(figures_of(link.stated))
@@ -453,6 +454,11 @@ def _stated_payments(books: Books) -> set[LedgerEntry]:
             if is_piece or (entry.amount == stated.amount and not link.is_weak):
                 pieces[entry.amount] -= 1
                 found.add(entry)
+            elif stated.kind is DIVIDEND:
+                shares = Counter(shares_named(books, link, entry))
+                if sum(shares.elements()) == entry.amount and all(pieces[s] >= shares[s] for s in shares):
+                    pieces.subtract(shares)
+                    found.add(entry)
     return found
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from decimal import Decimal
 
 from generator._internal.checks.books.phrases.written_sums import UNREAD, in_figures, sums_in
-from generator._internal.checks.books.wording import subject_of
+from generator._internal.checks.books.wording import places_of, subject_of
 from generator._internal.system.lazy_regex import lazy_regex
 
 _CLAUSE = lazy_regex(r"[。；;]|(?<!\d)[，,]|[，,](?!\d)")
@@ -50,9 +50,17 @@ def parts_on(sentence: str, names: Callable[[str], bool]) -> list[str]:
     whole, _among, shares = text.partition("其中")
     if names(shares) and sums_in(shares) and (_AND.search(whole) or not names(whole)):
         text = shares
-    matters = _matters(text)
+    matters = _by_place(text) or _matters(text)
     own = [one for one in matters if names(one) and sums_in(one)]
     return [_granted(one) for one in own or [",".join(one for one in matters if not one.startswith("另"))]]
+
+
+def _by_place(text: str) -> list[str]:
+    """Return the matter once for each place, if the sentence gives nothing but their sums after it."""
+    head, *rest = clauses_of(text.rstrip("。"))
+    shares = [one for one in rest if places_of(one) and len(sums_in(one)) == 1 and not subject_of(one)]
+    is_list = len(shares) > 1 and shares == rest and not (sums_in(head) or places_of(head))
+    return [f"{head},{one}" for one in shares] if is_list else []
 
 
 def _matters(text: str) -> list[str]:
