@@ -92,7 +92,7 @@ CASES = {
     "two rents under their numbers": (
         TWO,
         ["2026-02-03,收机动地承包费,发包收入,13500,,合同2025-01、2025-02两户合交"],
-        [],
+        ["note 13500"],
     ),
     "name, amount and category": (POND, ["2026-03-02,收二组鱼塘承包费,发包收入,8000,"], []),
     "wages by the month": (running("村干部基本报酬", 25_200), WAGES, []),

@@ -145,7 +145,7 @@ def test_an_entry_that_has_nothing_of_a_row_but_its_key_is_named(
     tmp_path, red_flag, files, entries, is_named
 ):
     notes = [one.reason for one in red_flag.examine(books_of(tmp_path, files | ledger(*entries)))]
-    assert ["「2026年8月 财务收支」第 3 行只是写了编号" in one for one in notes] == [True] * is_named
+    assert ["「2026年8月 财务收支」第 3 行算作了表里的钱" in one for one in notes] == [True] * is_named
 
 
 LOW, HIGH = "杨四海,8800,合格", "马大河,13000,合格"

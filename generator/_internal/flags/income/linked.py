@@ -16,6 +16,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _, translate_term
+from generator._internal.privacy.detectors.named_facts import without_any_name
 
 _MOST_QUOTED = 5
 
@@ -59,12 +60,23 @@ def sharing_note(link: Link) -> str:
         (link.read, _("{rows}里不止一项钱，是按它自己写的分项算的，可能读错。")),
         (link.mixed, _("{rows}里还有别的钱，看不出各是多少，可能算多了。")),
         (link.outside, _("{rows}记在这一期以外，看不出是哪一期的钱，可能算多了。")),
-        (link.unrelated, _("{rows}只是写了编号，摘要像是别的钱，可能算多了。")),
         (link.contrary, _("{rows}写的对方或地点和表里的不一样，可能不是这笔钱。")),
     ):
         if entries:
             said += sentence.format(rows=title_of_rows([e.row for e in link.all_entries if e in entries]))
     return said
+
+
+def unrelated_note(books: Books, link: Link) -> str:
+    """Return the sentence that quotes what the first few of a link's entries say beside its rows."""
+    if not (entries := [entry for entry in link.all_entries if entry in link.unrelated]):
+        return ""
+    words = dict.fromkeys(
+        without_any_name(quoted(books, "……".join(link.unrelated[one]), [one.row]))
+        for one in entries[:_MOST_QUOTED]
+    )
+    said = _("{rows}算作了表里的钱，摘要里却还写着「{words}」，可能是别的钱。")
+    return said.format(rows=title_of_rows([one.row for one in entries]), words=_("；").join(words))
 
 
 def other_times_note(books: Books, link: Link) -> str:

@@ -34,9 +34,14 @@ def is_recorded(books: Books, entry: LedgerEntry, sums: Sequence[kinds.StatedSum
     return receiver_of(books, entry, sums) == parties_of(books, entry).payee != ""
 
 
+def names_other_hands(entry: LedgerEntry) -> bool:
+    """Return whether an entry's words say that another has the money."""
+    return _OTHER_HANDS.search(f"{entry.summary}，{entry.remark}") is not None
+
+
 def in_other_hands(red_flag: RedFlag, books: Books, entries: Iterable[LedgerEntry]) -> Iterator[NotCompared]:
     """Yield a note on those of the counted ``entries`` whose words say that another has the money."""
-    rows = [(one.row, one.amount) for one in entries if _OTHER_HANDS.search(f"{one.summary}，{one.remark}")]
+    rows = [(one.row, one.amount) for one in entries if names_other_hands(one)]
     reason = _("有的钱算作了表里的，账上却写着暂存、代管、代领或个人账户这类字，不知道到了该得的一方没有。")
     yield from red_flag.unproved(books, reason, rows)
 

@@ -29,6 +29,7 @@ from generator._internal.flags.income.linked import (
     linked_entries,
     sharing_note,
     subject_of_row,
+    unrelated_note,
 )
 from generator._internal.flags.income.loose_money import loose_money
 from generator._internal.flags.income.other_hands import is_recorded
@@ -50,7 +51,9 @@ _REPAYING = lazy_regex(f"{_PAYS_BACK}|[还偿].*(?:[借贷欠垫]|本息)|欠款
 _FREE_OF_INTEREST = lazy_regex("(?:[无免低]|不计)息|贴息(?=[借贷])")
 
 
-def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO) -> Flag:
+def _over(
+    red_flag: RedFlag, books: Books, link: Link, column: str, limit: Decimal, before: Decimal = kinds.ZERO
+) -> Flag:
     """Return the flag that the ledger has more than ``limit``, on the entry that most likely is too much."""
     entries, excess = link.all_entries, link.total + before - limit
     times = Counter(round(entry.amount) for entry in entries)
@@ -79,7 +82,7 @@ def _over(red_flag: RedFlag, link: Link, column: str, limit: Decimal, before: De
     return red_flag.flag(
         [*([first.row] if first else []), *link.rows, *others],
         excess,
-        message + sharing_note(link) + likely_note(bool(link.likely)),
+        message + sharing_note(link) + unrelated_note(books, link) + likely_note(bool(link.likely)),
         subject=subject_of_row(link.stated),
         is_likely=link.is_likely,
     )
@@ -121,7 +124,7 @@ class ProjectOverpaid(RedFlag):
                 continue
             before = _paid_before(books, link)
             if found := self._exceeded(books, link):
-                flag = _over(self, link, translate_term(found[0]), found[1], before)
+                flag = _over(self, books, link, translate_term(found[0]), found[1], before)
                 if before and (sums := sums_in(remark := "；".join(row.text("备注") for row in link.rows))):
                     said = _("备注原话：「{words}」").format(words=quoted(books, remark, link.rows))
                     flag = replace(flag, message=flag.message + said + said_as_read(sums), is_likely=True)
@@ -206,9 +209,11 @@ class _Differs(Unbooked):
         """Yield a flag for each difference."""
         yield from super().find(books)
         for link in books.once(joint_links):
-            stated = link.stated
-            if stated.kind in self.sums and link.surplus and link.total - stated.amount >= self.least:
-                yield _over(self, link, column_title(stated), stated.amount)
+            if link.stated.kind in self.sums and self._is_exceeded(link):
+                yield _over(self, books, link, column_title(link.stated), link.stated.amount)
+
+    def _is_exceeded(self, link: Link) -> bool:
+        return bool(link.surplus) and link.total - link.stated.amount >= self.least
 
 
 class DividendDiffers(_Differs):

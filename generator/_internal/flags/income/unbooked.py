@@ -43,9 +43,10 @@ from generator._internal.flags.income.linked import (
     other_times_note,
     sharing_note,
     subject_of_row,
+    unrelated_note,
 )
 from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
-from generator._internal.flags.income.other_hands import linked_to_others
+from generator._internal.flags.income.other_hands import linked_to_others, names_other_hands
 from generator._internal.flags.income.uncompared_rows import uncompared_rows
 from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
@@ -97,13 +98,14 @@ class Unbooked(RedFlag):
             "没有编号、也没有写表里的对方，而地点相反（东街和西街），或者交款人和事由都不一样的，不算；"
             "其余交款人或地点不一样的，算进去，并列为没有比对。"
         )
-        keyed = _(
-            "写了编号、而摘要像是别的钱的，不论记在哪个类别，算进去，并列为没有比对；摘要也照着表写的，看不出来。"
+        further = _(
+            "算进去的钱，不论有没有编号，摘要里除了表里的名称、对方、日期和这种钱的通常叫法还写着别的事的，"
+            "列为没有比对，并引出那几个字；摘要也照着表写的，看不出来。"
         )
         hands = _(
             "算进去的钱，写着暂存、代管、代领、个人账户的，或者摘要和记下的对方不是一个人的，列为没有比对。"
         )
-        return super().stated_rule + reach + outside + loose + fees + other + keyed + hands + again
+        return super().stated_rule + reach + outside + loose + fees + other + further + hands + again
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each missing sum, however many tables state it."""
@@ -111,6 +113,7 @@ class Unbooked(RedFlag):
         unknown: dict[str, list[Link]] = {}
         weak: dict[str, list[Link]] = {}
         owed: list[Link] = []
+        told: set[Link] = set()
         # Two tables may show the same money, so each has the meetings' sums to itself.
         spent: defaultdict[str, dict[Passage, Decimal]] = defaultdict(dict)
         for link in books.once(joint_links):
@@ -118,7 +121,11 @@ class Unbooked(RedFlag):
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
-                if link.booked >= self.least and (doubt := _why_weak(link) + other_times_note(books, link)):
+                doubt = _why_weak(link) + other_times_note(books, link) if link.booked >= self.least else ""
+                if doubt and all(entry in link.unrelated for entry in link.all_entries):
+                    doubt += unrelated_note(books, link)
+                    told.add(link)
+                if doubt:
                     weak.setdefault(doubt, []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
                 unknown.setdefault(_why_unknown(books, link), []).append(link)
@@ -149,11 +156,26 @@ class Unbooked(RedFlag):
             self, books, (one for one in books.once(joint_links) if one.stated.kind in self.sums)
         )
         short = (link for groups in matters.values() for group in groups for link in group)
+        yield from self._unrelated(books, {*told, *(group[0] for own in matters.values() for group in own)})
         yield from self._loose_money(books, short)
         for reason, links in unknown.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("missing")))
         for reason, links in weak.items():
             yield from self.unproved(books, reason, _rows_of(links, attrgetter("booked")))
+
+    def _unrelated(self, books: Books, told: Collection[Link]) -> Iterator[NotCompared]:
+        """Yield a note on each link's entries that name something else, unless that is ``told`` already."""
+        for link in (one for one in books.once(joint_links) if one.unrelated and one not in told):
+            if link.stated.kind not in self.sums or self._is_exceeded(link):
+                continue
+            amount = sum((entry.amount for entry in link.unrelated), kinds.ZERO)
+            if amount >= self.least and not all(map(names_other_hands, link.unrelated)):
+                rows = [(row, None if at else amount) for at, row in enumerate(link.rows)]
+                yield from self.unproved(books, unrelated_note(books, link), rows)
+
+    def _is_exceeded(self, link: Link) -> bool:
+        """Return whether the red flag asks about what the ledger has beyond the link's sum."""
+        return False
 
     def _uncompared(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note for each reason for which rows' money is not held against the ledger."""
@@ -312,12 +334,12 @@ def _rows_of(links: Sequence[Link], amount: Callable[[Link], Decimal]) -> list[t
 
 
 def _why_weak(link: Link) -> str:
-    if not (link.is_weak or link.contrary or link.unrelated):
+    if not (link.is_weak or link.contrary):
         return ""
     taken = [entry.row for entry in link.entries if entry in link.likely]
     said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
     return said.format(entries=title_of_rows(taken)) + (
-        sharing_note(link) if link.mixed or link.outside or link.contrary or link.unrelated else ""
+        sharing_note(link) if link.mixed or link.outside or link.contrary else ""
     )
 
 
@@ -329,7 +351,7 @@ def _shortfall(books: Books, link: Link) -> str:
         booked=money(link.booked),
         missing=money(link.missing),
     )
-    return said + sharing_note(link) + other_times_note(books, link)
+    return said + sharing_note(link) + unrelated_note(books, link) + other_times_note(books, link)
 
 
 def _said_of_refused(link: Link) -> str:

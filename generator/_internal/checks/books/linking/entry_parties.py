@@ -10,11 +10,8 @@ from generator._internal.checks.books.linking.entry_fit import (
     core_of,
     distinct_core,
     has_name,
-    is_of_kind,
-    may_be,
     name_share,
 )
-from generator._internal.checks.books.other_money import INPUTS
 from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HINTS
 from generator._internal.checks.books.phrases.other_names import (
     is_plainly_other,
@@ -25,7 +22,6 @@ from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.stated_sums import StatedSum
 from generator._internal.checks.books.wording import (
     firm_of,
-    is_description,
     is_opposite,
     party_of,
     plain,
@@ -97,23 +93,6 @@ class EntryParties:
         return is_opposite(stated.name, entry.summary) or bool(
             stated.is_income and other_party(stated, entry.summary, self.payee(entry))
         )
-
-    def is_unrelated(self, stated: StatedSum, entry: LedgerEntry, *, cites_others: bool) -> bool:
-        """Return whether an entry has a subject of its own, whatever its category says."""
-        payee = self.payee(entry)
-        has_words = stated.kind.words.search(entry.summary)
-        if stated.is_income:
-            if not is_of_kind(stated.kind, entry) or cites_others:
-                return not may_be(stated, entry)
-            # A rent may be that of another thing; a tenant who is only described may go by any name.
-            is_rent = stated.kind is kinds.RENT and not is_description(stated.party)
-            known = f"{stated.name}{stated.party}{stated.row.text('指定用途')}{payee}"
-            is_strange = len(set(core_of(entry.summary)).difference(known)) > 1
-            return is_strange and (not has_words or (is_rent and not name_share(stated, entry)))
-        inputs = INPUTS if entry.category in stated.kind.categories else COST_OF_WORKS
-        is_ours = has_words or name_share(stated, entry) or inputs.search(entry.summary)
-        is_ours = is_ours or self.names_party(stated, entry)
-        return not is_ours and len(core_of(entry.summary)) > 1
 
     def is_other_matter(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry is without the row's party, and names another place, or payer and thing."""

@@ -24,6 +24,7 @@ from generator._internal.checks.books.linking.entry_fit import (
     share_a_word,
 )
 from generator._internal.checks.books.linking.entry_parties import COST_OF_WORKS, EntryParties
+from generator._internal.checks.books.linking.left_words import left_words
 from generator._internal.checks.books.linking.links import Link, claim_of
 from generator._internal.checks.books.other_money import is_mixed, most_towards, other_part
 from generator._internal.checks.books.paid_periods import (
@@ -130,6 +131,22 @@ class _Linker:
             refused = (e for e in self._refused.get(link, ()) if self._left(link, e) == link.missing != 0)
             link.refused = sorted(refused, key=attrgetter("day", "row.index"))
         self._mark_shared()
+        if not by_key_only:
+            self._mark_unrelated()
+
+    def _mark_unrelated(self) -> None:
+        """Mark the entries that speak of more than the rows of a table which took them."""
+        takers: dict[tuple[LedgerEntry, str], list[Link]] = {}
+        for link in self._links:
+            for entry in dict.fromkeys((*link.entries, *link.surplus, *link.shared)):
+                takers.setdefault((entry, link.stated.item), []).append(link)
+        for (entry, _item), links in takers.items():
+            # Of these it is known, and told, that they hold other money.
+            if any(entry in link.read or entry in link.mixed for link in links):
+                continue
+            if words := left_words([link.stated for link in links], entry, self._parties.payee(entry)):
+                for link in links:
+                    link.unrelated[entry] = words
 
     def _add_taken(self, link: Link) -> None:
         """Give a short link the entries that went to other rows, and fit it as well or at least name it."""
@@ -262,8 +279,6 @@ class _Linker:
         self._taken[_share_of(link, entry)] = self._taken.get(_share_of(link, entry), ZERO) + share
         if stated.key not in cited:
             link.likely.add(entry)
-        elif self._parties.is_unrelated(stated, entry, cites_others=len(cited) > 1):
-            link.unrelated.add(entry)
         if whose_period(stated, entry) is not Whose.OWN:
             link.outside.add(entry)
         if part or other_part(stated, entry):

@@ -37,7 +37,7 @@ class Link:
     The ``outside`` ones are booked before or after the row's time, and do not say that they are for it.
     The ``shared`` ones are other rows' too. A link for several rows has their links as ``joined``.
     The ``contrary`` ones name another place or payer. The ``refused`` ones have the missing amount, and are
-    not counted for that reason. The ``unrelated`` ones cite the row's key, and read like other money.
+    not counted for that reason. The ``unrelated`` ones go on to name something else, in the words given.
     """
 
     stated: StatedSum
@@ -54,7 +54,7 @@ class Link:
     outside: set[LedgerEntry] = field(default_factory=set)
     shared: set[LedgerEntry] = field(default_factory=set)
     contrary: set[LedgerEntry] = field(default_factory=set)
-    unrelated: set[LedgerEntry] = field(default_factory=set)
+    unrelated: dict[LedgerEntry, list[str]] = field(default_factory=dict)
     refused: list[LedgerEntry] = field(default_factory=list)
     joined: Sequence[Link] = ()
 
