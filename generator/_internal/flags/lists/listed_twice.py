@@ -153,9 +153,10 @@ def _named_after_others(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:
     for resource, entries in lists:
         spans.setdefault(_span(resource, entries), []).extend(entries)
     for entries in spans.values():
-        heads = {entry.household: entry for entry in entries}
-        for entry in entries:
-            keys = ((entry.household[0], name) for name in names_within(entry.written))
+        naming = [(entry, names) for entry in entries if (names := names_within(entry.written))]
+        heads = {entry.household: entry for entry in entries} if naming else {}
+        for entry, names in naming:
+            keys = ((entry.household[0], name) for name in names)
             if other := next((heads[key] for key in keys if key in heads), None):
                 yield from ((entry.row, entry.amount), (other.row, None))
 
@@ -179,7 +180,8 @@ def _overlapping(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:
 
 
 def _is_one_class(first: ListEntry, again: ListEntry) -> bool:
-    return first.row.text("类别") == again.row.text("类别")
+    has_classes = "类别" in first.resource.table.values or "类别" in again.resource.table.values
+    return not has_classes or first.row.text("类别") == again.row.text("类别")
 
 
 def _is_explained(first: ListEntry, again: ListEntry) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from generator._internal.checks.books.wording import party_of, plain
 from generator._internal.formats.cells.simplified import simplified
@@ -20,6 +21,7 @@ _RELATIVE = lazy_regex(
 _LONGEST_NAME, _LONGEST_PIECE = 3, 6
 
 
+@lru_cache(maxsize=8_192)
 def head_of(name: str) -> str:
     """Return the person of 冯国栋户, 冯国栋一家, 冯国栋等3人 or 户主冯国栋; any other name as compared."""
     name = simplified(name)
