@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from decimal import Decimal
-from functools import cache
 from operator import attrgetter
 from typing import ClassVar
 
@@ -17,17 +15,15 @@ from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import current_rows
 from generator._internal.checks.books.other_money import (
     most_by_year,
-    most_towards,
     other_nature,
     side_money,
     years_of,
 )
-from generator._internal.checks.books.paid_periods import LATE, Whose, is_households_part, whose_period
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import Passage, covered
 from generator._internal.checks.books.rows import LedgerEntry, Row
-from generator._internal.checks.books.village_books import LEDGER, Books, months_between
-from generator._internal.checks.books.wording import names_matter, party_of, plain, share_named
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.wording import names_matter, party_of, plain
 from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.counter_entries import counter_entries, write_offs
@@ -35,19 +31,29 @@ from generator._internal.flags.income.household_money import shares_against_ledg
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import (
     all_links,
-    column_title,
     counted_twice,
     joint_links,
     likely_note,
-    linked_entries,
     other_times_note,
-    sharing_note,
     subject_of_row,
     unrelated_note,
 )
 from generator._internal.flags.income.loose_money import loose_money, loose_refunds, spent_unstated
 from generator._internal.flags.income.other_hands import linked_to_others, names_other_hands
+from generator._internal.flags.income.shortfalls import (
+    said_of_elsewhere,
+    said_of_refused,
+    said_of_shortfall,
+    why_unknown,
+    why_weak,
+)
 from generator._internal.flags.income.uncompared_rows import uncompared_rows
+from generator._internal.flags.income.uncounted_entries import (
+    MOST_READ,
+    as_transfers,
+    passed_on,
+    set_aside,
+)
 from generator._internal.flags.like_entries import Sought, said_of_like_entries
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
@@ -56,7 +62,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _OF_HOUSEHOLDS = lazy_regex("[^，；。]*[到农各]户[^，；。]*")
 WRITTEN_OFF = affirmed("核销|减免|免除|免收|抵[扣顶销]|冲抵")
-_MOST_ENTRIES, _MOST_READ = 12, 1000
+_MOST_ENTRIES = 12
 # The columns that say when the money moved.
 _DAYS = ("收到日", "接收日")
 
@@ -121,14 +127,14 @@ class Unbooked(RedFlag):
             if stated.kind not in self.sums:
                 continue
             if not link.missing or link.missing < self.least:
-                doubt = _why_weak(link) + other_times_note(books, link) if link.booked >= self.least else ""
+                doubt = why_weak(link) + other_times_note(books, link) if link.booked >= self.least else ""
                 if doubt and all(entry in link.unrelated for entry in link.all_entries):
                     doubt += unrelated_note(books, link)
                     told.add(link)
                 if doubt:
                     weak.setdefault(doubt, []).append(link)
             elif not (link.is_comparable(books) or link.has_stopped(books)):
-                unknown.setdefault(_why_unknown(books, link), []).append(link)
+                unknown.setdefault(why_unknown(books, link), []).append(link)
             elif self._is_excused(books, link, spent[stated.item]):
                 if doubt := other_times_note(books, link):
                     weak.setdefault(doubt, []).append(link)
@@ -195,7 +201,7 @@ class Unbooked(RedFlag):
         told = self._told_apart(books)
         refunds = [entry for entry in books.once(loose_refunds) if entry not in told]
         links = [one for one in books.once(all_links) if one.stated.kind in self.sums] if refunds else []
-        named = [one for one in refunds if any(_may_undo(books, one, link) for link in links[:_MOST_READ])]
+        named = [one for one in refunds if any(_may_undo(books, one, link) for link in links[:MOST_READ])]
         reason = _("账上有像是退款的钱，提到了表里的事或对方；看不出退的是哪一笔，没有从中减去。")
         yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in named])
         against: dict[Row, list[tuple[Row, Decimal]]] = {}
@@ -218,7 +224,7 @@ class Unbooked(RedFlag):
             *(
                 entry
                 for one in short
-                for entry in (*_set_aside(books, one), *_passing(books, one), *one.refused)
+                for entry in (*set_aside(books, one), *passed_on(books, one), *one.refused)
             ),
         }
         sums = [kind for kind in self.sums if kind is not kinds.WORKS]
@@ -237,7 +243,7 @@ class Unbooked(RedFlag):
 
     def _flag(self, books: Books, group: Sequence[Link]) -> Flag:
         link, stated = group[0], group[0].stated
-        message, may_be_later = _shortfall(books, link), not link.is_comparable(books)
+        message, may_be_later = said_of_shortfall(books, link), not link.is_comparable(books)
         if again := [row for one in group[1:] for row in one.rows]:
             message += _("{rows}少的也是这个数，当作了同一笔；如果不是同一笔，合计 {amount} 元。").format(
                 rows=title_of_rows(again), amount=money(link.missing * len(group))
@@ -247,7 +253,7 @@ class Unbooked(RedFlag):
         if kinds.PAID_ELSEWHERE.search(_OF_HOUSEHOLDS.sub("", kinds.note_of(stated.row))):
             message += _("表里写了由别处代管或支付，但没有找到别的记录可以印证。")
         aside: dict[str, list[LedgerEntry]] = {}
-        for entry in _set_aside(books, link):
+        for entry in set_aside(books, link):
             aside.setdefault(_why_aside(stated, entry), []).append(entry)
         for why, own in aside.items():
             # What was wholly reversed is told of with its reversal.
@@ -255,20 +261,20 @@ class Unbooked(RedFlag):
                 continue
             said = _("{rows}像是提到了它，但{why}，没有算。") if why else _("{rows}像是提到了它，没有算。")
             message += said.format(rows=title_of_rows(rows), why=why)
-        if passing := _passing(books, link):
+        if passing := passed_on(books, link):
             said = _("{rows}和「分配到户」的数相同，当作了农户的钱，没有算。")
             message += said.format(rows=title_of_rows([entry.row for entry in passing]))
-        message += _said_of_refused(link)
+        message += said_of_refused(link)
         rivals = sorted(link.rivals, key=lambda entry: -entry.amount)
         others = list(dict.fromkeys(link.rivals[entry].row for entry in rivals))
         if others:
             message += _("{entries}看不出是哪一行的，少的也可能是{rows}的。").format(
                 entries=title_of_rows([entry.row for entry in rivals]), rows=title_of_rows(others)
             )
-        message += _said_of_elsewhere(
+        message += said_of_elsewhere(
             books, link, [*rivals, *(entry for own in aside.values() for entry in own)]
         )
-        if transfers := _as_transfers(books, link):
+        if transfers := as_transfers(books, link):
             said = _("{rows}像是提到了它，但记作内部转账，没有算。")
             message += said.format(rows=title_of_rows([entry.row for entry in transfers]))
         beside = (
@@ -333,108 +339,6 @@ def _rows_of(links: Sequence[Link], amount: Callable[[Link], Decimal]) -> list[t
     return [(row, None if at else amount(link)) for link in links for at, row in enumerate(link.rows)]
 
 
-def _why_weak(link: Link) -> str:
-    if not (link.is_weak or link.contrary):
-        return ""
-    taken = [entry.row for entry in link.entries if entry in link.likely]
-    said = _("表里的钱没有按编号对上，是把{entries}当作了它，不能肯定是同一笔钱。") if taken else ""
-    return said.format(entries=title_of_rows(taken)) + (
-        sharing_note(link) if link.mixed or link.outside or link.contrary else ""
-    )
-
-
-def _shortfall(books: Books, link: Link) -> str:
-    said = _("{row}的「{column}」是 {stated} 元，账上找到 {booked} 元，少 {missing} 元。").format(
-        row=title_of_rows(link.rows),
-        column=column_title(link.stated),
-        stated=money(link.stated.amount),
-        booked=money(link.booked),
-        missing=money(link.missing),
-    )
-    return said + sharing_note(link) + unrelated_note(books, link) + other_times_note(books, link)
-
-
-def _said_of_refused(link: Link) -> str:
-    said = _("{rows}金额相同，但写的对方或地点和表里的不一样，没有算。")
-    return said.format(rows=title_of_rows([entry.row for entry in link.refused])) if link.refused else ""
-
-
-def _said_of_elsewhere(books: Books, link: Link, told: Sequence[LedgerEntry]) -> str:
-    """Return which entries went to other rows and have a sum's party, or like words and no other's key."""
-    found: dict[str, list[LedgerEntry]] = {}
-    for entry in sorted(link.elsewhere, key=attrgetter("day", "row.index")):
-        if entry in told or entry in link.entries:
-            continue
-        _has_key, has_party, _has_matter = _fit(books, link.stated, entry)
-        if has_party:
-            found.setdefault(_("{entries}写着这一行的对方，已经算给了{rows}。"), []).append(entry)
-        elif link.elsewhere[entry].key not in books.citations(entry.summary + entry.remark):
-            found.setdefault(_("{entries}和这件事或它的对方字面相近，已经算给了{rows}。"), []).append(entry)
-    return "".join(
-        said.format(
-            entries=title_of_rows([entry.row for entry in own]),
-            rows=title_of_rows(list(dict.fromkeys(link.elsewhere[entry].row for entry in own))),
-        )
-        for said, own in found.items()
-    )
-
-
-def _why_unknown(books: Books, link: Link) -> str:
-    """Return what the ledger lacks of a sum, and the days in which that may still stand."""
-    said = _shortfall(books, link) if link.booked else _("表里有的钱，账上没有找到。")
-    said += _said_of_refused(link)
-    undoing = [one.row for entry in link.entries for one in entry.row.reversals if one.amount]
-    if rows := [entry.row for entry in link.entries] + undoing:
-        said += _("算进去的是{rows}。").format(rows=title_of_rows(rows))
-    lacking = [month for month in months_between(*link.stated.needed) if month not in books.months]
-    if any(month.start <= books.last_day for month in lacking) or not books.months:
-        return said + _("它可能记在的月份，有的账还没有或者暂不公开，所以没有比对。")
-    return said + _("账只到 {day}，它可能记在这以后，所以没有比对。").format(day=books.last_day)
-
-
-def _set_aside(books: Books, link: Link) -> list[LedgerEntry]:
-    """Return the entries in or just before a sum's time that name it and do not count; largest first."""
-    if link.joined:
-        return list(dict.fromkeys(entry for one in link.joined for entry in _set_aside(books, one)))
-    stated, entries = link.stated, books.net_entries
-    first = bisect_left(entries, stated.start - LATE, key=attrgetter("day"))
-    found = (
-        entry
-        for entry in entries[first : first + _MOST_READ]
-        if entry.is_income == stated.is_income
-        and entry.day <= stated.end
-        and (
-            names_matter(entry.summary, stated.name)
-            or stated.key in books.citations(entry.summary + entry.remark)
-            or _was_taken_back(books, link, entry)
-        )
-        and (
-            whose_period(stated, entry) is Whose.OTHER and entry not in books.once(linked_entries)
-            if entry.day < stated.start
-            else not most_towards(stated, entry)
-        )
-        and _fit(books, stated, entry) >= books.once(_best_fits)(stated.item, entry)
-    )
-    return sorted(found, key=lambda entry: -entry.booked)
-
-
-def _as_transfers(books: Books, link: Link) -> list[LedgerEntry]:
-    """Return the transfers between accounts that cite a sum's key, or name it and have what it lacks."""
-    return [
-        entry
-        for entry in books.transfers[:_MOST_READ]
-        if any(
-            entry.is_income == one.is_income
-            and one.start - LATE <= entry.day <= one.end + LATE
-            and (
-                one.key in books.citations(entry.summary + entry.remark)
-                or (entry.amount == link.missing and names_matter(entry.summary, one.name))
-            )
-            for one in link.sums
-        )
-    ]
-
-
 def _why_aside(stated: kinds.StatedSum, entry: LedgerEntry) -> str:
     """Return the word, the years or the time for which an entry does not count; "" if it is none of them."""
     matter = stated.name + stated.row.text("指定用途")
@@ -445,51 +349,6 @@ def _why_aside(stated: kinds.StatedSum, entry: LedgerEntry) -> str:
     if entry.amount and not most_by_year(stated, entry):
         return _("读起来是 {years} 年的钱").format(years=_("、").join(map(str, sorted(years_of(entry)))))
     return _("记在这一期以前，读起来是别的期间的钱") if entry.day < stated.start else ""
-
-
-def _was_taken_back(books: Books, link: Link, entry: LedgerEntry) -> bool:
-    """Return whether a wholly reversed entry names a sum's party, or is of its kind and what it lacks."""
-    if entry.amount:
-        return False
-    _has_key, has_party, _has_matter = _fit(books, link.stated, entry)
-    return has_party or (entry.booked == link.missing and bool(link.stated.kind.words.search(entry.summary)))
-
-
-def _passing(books: Books, link: Link) -> list[LedgerEntry]:
-    """Return the receipts of compensation that did not count because they equal the households' part."""
-    return [
-        entry
-        for entry in (books.incomes if link.stated.kind is kinds.COMPENSATION else ())
-        if entry not in books.once(linked_entries)
-        and any(
-            is_households_part(one, entry)
-            and one.start - one.leeway <= entry.day <= one.end + LATE
-            and (one.kind.words.search(entry.summary) or names_matter(entry.summary, one.name))
-            and most_towards(one, entry)
-            for one in link.sums
-        )
-    ]
-
-
-def _fit(books: Books, stated: kinds.StatedSum, entry: LedgerEntry) -> tuple[bool, bool, bool]:
-    """Return whether an entry names a sum's key, its party, and all of its matter; the first counts most."""
-    party, text = party_of(stated.party), entry.summary + entry.remark
-    return (
-        stated.key in books.citations(text),
-        len(party) > 1 and party in plain(text + parties_of(books, entry).payee),
-        names_matter(entry.summary, stated.name) and share_named(stated.name, entry.summary) == 1,
-    )
-
-
-def _best_fits(books: Books) -> Callable[[str, LedgerEntry], tuple[bool, ...]]:
-    """Return what tells how well an entry fits the row of an item that it fits best."""
-
-    @cache
-    def best(item: str, entry: LedgerEntry) -> tuple[bool, ...]:
-        sums = [link.stated for link in books.once(all_links) if link.stated.item == item]
-        return max((_fit(books, one, entry) for one in sums[:_MOST_READ]), default=())
-
-    return best
 
 
 def _repeats(link: Link, group: Sequence[Link]) -> bool:
