@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.payments.amounts import RoundSum
 from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.model.flag import Flag

@@ -8,11 +8,11 @@ from generator._internal.checks.books.sameness import same_party
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import CollectiveFieldArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import SplitSpending

@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.income.undecided import NoMeetingNamed
+from generator._internal.flags.meetings.undecided import NoMeetingNamed
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.model.flag import Flag

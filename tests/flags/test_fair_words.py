@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.payments.amounts import RoundSum
 from generator._internal.model.flag import Flag

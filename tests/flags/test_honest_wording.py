@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.payments.amounts import RoundSum
 from generator._internal.flags.payments.perks import Hospitality
 from tests.support.flags import money_tables as tables

@@ -11,7 +11,7 @@ from generator._internal.flags.income.unbooked import (
     IncomeNotBooked,
     ProjectPaymentNotBooked,
 )
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.works.better_offers import BetterOfferLost, LetBelowOffer
 from generator._internal.flags.works.overruns import ContractAboveOffer

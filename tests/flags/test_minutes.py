@@ -8,9 +8,9 @@ import pytest
 
 import generator
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
 from generator._internal.flags.payments.amounts import RoundSum
 from generator._internal.flags.works.overruns import SettlementAboveContract

@@ -16,16 +16,16 @@ from generator._internal.flags.income.overpaid import (
 )
 from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.income.undecided import (
-    MeetingNotOnRecord,
-    MeetingOnOtherMatter,
-    NoMeetingNamed,
-)
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import LargeArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
+from generator._internal.flags.meetings.undecided import (
+    MeetingNotOnRecord,
+    MeetingOnOtherMatter,
+    NoMeetingNamed,
+)
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.payments.cash import CashAboveLimit
 from generator._internal.flags.payments.perks import FestivalPayouts

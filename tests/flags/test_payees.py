@@ -7,7 +7,7 @@ import pytest
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.entries import booked, said

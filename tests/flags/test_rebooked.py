@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.undecided import NoMeetingNamed
+from generator._internal.flags.meetings.undecided import NoMeetingNamed
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.repeats import PaidTwice

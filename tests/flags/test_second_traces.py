@@ -7,10 +7,10 @@ import pytest
 from generator._internal.checks.books.wording import places_of, subject_of
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import FundNotBooked
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.listed_twice import ListedTwice
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.officers.own_interest import OfficerTenant
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.works.split_works import SplitWorks

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.model.flag import Flag

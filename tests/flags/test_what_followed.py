@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.flag_log import Step, StepKind, parse_flag_log, with_step
-from generator._internal.flags.income.undecided import MeetingOnOtherMatter
+from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance

@@ -18,14 +18,14 @@ from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.income.uncounted_meetings import without_quoted_meetings
-from generator._internal.flags.income.undecided import (
+from generator._internal.flags.items_read import items_read
+from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
+from generator._internal.flags.meetings.uncounted_meetings import without_quoted_meetings
+from generator._internal.flags.meetings.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
-from generator._internal.flags.items_read import items_read
-from generator._internal.flags.lists.areas import CollectiveFieldArea, LargeArea
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payee_notes import (

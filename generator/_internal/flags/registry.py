@@ -6,7 +6,7 @@ from generator._internal.flags.balances.carried_balances import BalanceNotCarrie
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.flags.evidence import invoices
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
-from generator._internal.flags.income import overpaid, pay, unbooked, undecided
+from generator._internal.flags.income import overpaid, pay, unbooked
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
@@ -15,6 +15,7 @@ from generator._internal.flags.lists.areas import CollectiveFieldArea, GrowingAr
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.lists.short_rates import RateBelowStandard
 from generator._internal.flags.lists.votes import VotesOutOfSight
+from generator._internal.flags.meetings import undecided
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor

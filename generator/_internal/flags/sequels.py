@@ -17,7 +17,7 @@ from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_entries, flagged_row, quoted
 from generator._internal.flags.income.loose_money import loose_refunds
-from generator._internal.flags.income.under_meetings import AROUND
+from generator._internal.flags.meetings.under_meetings import AROUND
 from generator._internal.flags.payments.likeness import NEIGHBOURS, names_payee, same_payee, total_of
 from generator._internal.flags.payments.nearby import between, in_order
 from generator._internal.flags.payments.perks import is_hospitality

@@ -17,7 +17,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, matter_of, names_matter, pairs_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.income.under_meetings import AROUND, is_one_matter
+from generator._internal.flags.meetings.under_meetings import AROUND, is_one_matter
 from generator._internal.flags.payments.likeness import NEIGHBOURS, is_routine, total_of
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _

@@ -19,7 +19,6 @@ from generator._internal.checks.books.wording import names_matter, plain, subjec
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_officers
-from generator._internal.flags.income.uncounted_meetings import undecided
 from generator._internal.flags.land.leases import (
     BUILDINGS,
     ENDLESS,
@@ -34,6 +33,7 @@ from generator._internal.flags.land.leases import (
     years_in,
 )
 from generator._internal.flags.land.worded_rents import BESIDE_RENT, worded_rents
+from generator._internal.flags.meetings.uncounted_meetings import undecided
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared

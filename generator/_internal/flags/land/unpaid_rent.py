@@ -16,7 +16,6 @@ from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.income.uncounted_meetings import uncounted
 from generator._internal.flags.land.lowered_rent import lowered_rents
 from generator._internal.flags.land.rent_debts import (
     ANY_RENT,
@@ -53,6 +52,7 @@ from generator._internal.flags.land.rent_payments import (
     why_unknown,
 )
 from generator._internal.flags.like_entries import Sought, said_of_like_entries
+from generator._internal.flags.meetings.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared

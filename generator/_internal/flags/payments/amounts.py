@@ -30,7 +30,7 @@ from generator._internal.flags.income.counter_entries import may_undo_proceeds
 from generator._internal.flags.income.group_dividends import shares_named
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links, linked_entries
-from generator._internal.flags.income.uncounted_meetings import undecided
+from generator._internal.flags.meetings.uncounted_meetings import undecided
 from generator._internal.flags.payments.advances import repaid_advances
 from generator._internal.flags.payments.collected_money import handed_on
 from generator._internal.flags.payments.in_parts import undone_with_parts

@@ -9,7 +9,7 @@ from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
-from generator._internal.flags.income.uncounted_meetings import uncounted
+from generator._internal.flags.meetings.uncounted_meetings import uncounted
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.flags.works.approved_prices import prices_beyond_meetings
 from generator._internal.flags.works.rises import CHANGE, Rise, rises_of

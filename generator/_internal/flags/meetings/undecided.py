@@ -34,8 +34,8 @@ from generator._internal.flags.flagged_rows import quoted
 from generator._internal.flags.income.beyond_sums import instalments_beyond_sums, readings_beyond_sums
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.income.uncounted_meetings import lost_vote, undecided
-from generator._internal.flags.income.under_meetings import AROUND, further_payments
+from generator._internal.flags.meetings.uncounted_meetings import lost_vote, undecided
+from generator._internal.flags.meetings.under_meetings import AROUND, further_payments
 from generator._internal.flags.payments.collected_money import handed_on
 from generator._internal.flags.payments.likeness import PAY, SERVICE, is_routine, is_running_cost, total_of
 from generator._internal.flags.payments.nearby import in_order, later_than, payments_around, said_of_left_out

@@ -1,0 +1,1 @@
+"""Red flags on payments that no meeting decided."""
