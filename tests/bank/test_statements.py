@@ -336,7 +336,7 @@ def test_a_flagged_line_of_the_bank_is_not_taken_for_the_ledger_s_row_of_that_nu
     village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", "-4321.09", "取现")])))
 
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
-    assert "3 笔支出，共 4,662.40 元" in village_flags(village.books()).spot_check
+    assert "3 笔支出，共 4,662.40 元" in village_flags(village.books()).spot_check.sentence
 
 
 def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_only_explained(tmp_path):

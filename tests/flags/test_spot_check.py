@@ -27,18 +27,18 @@ def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_
 
     said = village_flags(books).spot_check
 
-    assert "2 笔支出，共 5,045.00 元" in said
-    assert said.endswith(
-        "「2026年4月 财务收支」第 3 行（4,830.00 元）、「2026年3月 财务收支」第 3 行（215.00 元）。"
+    assert "2 笔支出，共 5,045.00 元" in said.sentence
+    assert said.largest == (
+        "「2026年4月 财务收支」第 3 行（4,830.00 元）",
+        "「2026年3月 财务收支」第 3 行（215.00 元）",
     )
-    assert "丁某" not in said
 
 
 def test_pay_is_left_to_a_spot_check_only_where_there_is_no_table_of_pay(tmp_path):
     with_table = booked(tmp_path / "a", {"cadre_pay/2026Q2.csv": pay(20)}, WAGES)
 
-    assert village_flags(with_table).spot_check == ""
-    assert "1 笔支出，共 450.00 元" in village_flags(booked(tmp_path / "b", {}, WAGES)).spot_check
+    assert village_flags(with_table).spot_check.largest == ()
+    assert "1 笔支出，共 450.00 元" in village_flags(booked(tmp_path / "b", {}, WAGES)).spot_check.sentence
 
 
 def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
@@ -46,8 +46,8 @@ def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
 
     said = village_flags(booked(tmp_path, {}, *entries)).spot_check
 
-    assert "25 笔支出，共 2,275.00 元" in said
-    assert said.count("行（") == 20 and "（42.00 元）" in said and "（35.00 元）" not in said
+    assert "25 笔支出，共 2,275.00 元" in said.sentence
+    assert len(said.largest) == 20 and said.largest[-1].endswith("（42.00 元）")
 
 
 def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_find_it(tmp_path):

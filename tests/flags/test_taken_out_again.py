@@ -89,7 +89,7 @@ def test_compensation_that_went_to_the_households_is_left_out_of_the_spot_check(
         "2026-05-06,收县道拓宽占地补偿费,其他收入,100000,,",
         "2026-05-20,付县道拓宽占地补偿费到户,其他支出,,70000,",
     )
-    assert village_flags(books).spot_check == ""
+    assert village_flags(books).spot_check.largest == ()
 
 
 def test_a_flag_quotes_no_piece_of_a_word_as_the_name_of_a_fee(tmp_path):

@@ -11,6 +11,7 @@ from pathlib import Path
 from generator._internal.flags.find_flags import VillageFlags, red_flags_of
 from generator._internal.flags.flag_log import FlagLog, GoneFlag, Step, StepKind, parse_flag_log, with_step
 from generator._internal.flags.lot_seed import lot_seed
+from generator._internal.flags.spot_check import SpotCheck
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
 from generator._internal.records.find_files import County
@@ -36,7 +37,9 @@ def large_worklist() -> Worklist:
         Village(f"v{n}", f"第{n}村", "", "village", f"t{n % 5}", f"t{n % 5}/v{n}") for n in range(300)
     )
     minutes = NotCompared(rule, "v0", "<i>同意缓交", Decimal(9000), quotes_minutes=True)
-    unseen = VillageFlags((), (NotCompared(rule, "v0", "没有账"), minutes), spot_check="<i>另有 3 笔")
+    unseen = VillageFlags(
+        (), (NotCompared(rule, "v0", "没有账"), minutes), spot_check=SpotCheck("另有 3 笔", ("<i>第 4 行",))
+    )
     examined = {"v0": ExaminedVillage(unseen, FlagLog(), None)}
     for n in range(2, 300):
         row = FlaggedRow(
@@ -113,7 +116,7 @@ def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compa
 
     assert "没列出来，不等于没问题" in text and "没有账" in text and "没有一个月的账可查" in text
     assert text.index("要由人来读的会议记录") < text.index("<i>同意缓交") < text.index("没能比对的")
-    assert text.index("要抽查的支出") < text.index("<i>另有 3 笔") < text.index("没能比对的")
+    assert text.index("要抽查的支出") < text.index("<i>第 4 行") < text.index("没能比对的")
 
 
 def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():

@@ -43,7 +43,7 @@ from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS
 from generator._internal.flags.sequels import with_meetings, with_quoted_meetings, with_refunds
-from generator._internal.flags.spot_check import spot_check
+from generator._internal.flags.spot_check import SpotCheck, spot_check
 from generator._internal.flags.unseen_records import (
     Unseen,
     missing_tables,
@@ -120,7 +120,7 @@ class VillageFlags:
     left_out: tuple[str, ...] = ()
     failures: tuple[str, ...] = ()
     standing: Mapping[str, str] = field(default_factory=dict)
-    spot_check: str = ""
+    spot_check: SpotCheck = field(default_factory=SpotCheck)
     unfit: tuple[str, ...] = ()
 
 
@@ -189,7 +189,7 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         left_out=left_out,
         unfit=unfit,
         standing=standing,
-        spot_check="".join(rest),
+        spot_check=next(iter(rest), SpotCheck()),
     )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
@@ -18,8 +19,15 @@ from generator._internal.model.flag import Flag
 _MOST_NAMED = 20
 
 
-def spot_check(books: Books, flags: Iterable[Flag]) -> str:
-    """Return how many such payments there are and the largest of them; "" if there is none."""
+class SpotCheck(NamedTuple):
+    """The sentence that counts such payments, and the ``largest`` of them; empty if there is none."""
+
+    sentence: str = ""
+    largest: tuple[str, ...] = ()
+
+
+def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
+    """Return the payments of a village that are left beside its ``flags``."""
     asked = {entry for flag in flags for entry in flagged_entries(flag, books)}
     linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
     to_households = {entry for one in books.once(land_projects) for entry in one.paid}
@@ -32,13 +40,10 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> str:
         and not (has_pay_table and counts_as_pay(entry))
     ]
     if not rest:
-        return ""
+        return SpotCheck()
     largest = sorted(rest, key=lambda entry: -entry.amount)[:_MOST_NAMED]
-    return _(
+    sentence = _(
         "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点，也没有对到工程、分红、借款、报酬等表里的钱。"
-        "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的：{rows}。"
-    ).format(
-        count=len(rest),
-        amount=money(sum((entry.amount for entry in rest), Decimal(0))),
-        rows=_("、").join(title_with_amount(entry.row, entry.amount) for entry in largest),
-    )
+        "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
+    ).format(count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0))))
+    return SpotCheck(sentence, tuple(title_with_amount(entry.row, entry.amount) for entry in largest))

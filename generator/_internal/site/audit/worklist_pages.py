@@ -237,7 +237,7 @@ class WorklistPages:
             else (),
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
-            spot_check=examined.found.spot_check if examined else "",
+            spot_check=examined.found.spot_check if examined else None,
             not_compared=[
                 (sentence, _("、").join(_(worklist.rules[name].title) for name in names))
                 for sentence, names in ordered_notes(notes).items()

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
+from generator._internal.flags.spot_check import SpotCheck
+
 
 class Link(NamedTuple):
     """A link; without ``url`` it is only text."""
@@ -141,7 +143,7 @@ class VillageView(NamedTuple):
     ledger: str = ""
     not_compared: Sequence[tuple[str, str]] = ()
     minutes: Sequence[tuple[str, Sequence[str]]] = ()
-    spot_check: str = ""
+    spot_check: SpotCheck | None = None
 
 
 class RuleView(NamedTuple):
