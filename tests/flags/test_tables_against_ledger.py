@@ -25,7 +25,7 @@ from tests.support.flags.money_tables import (
     table,
 )
 
-OURS = [kind() for kind in RED_FLAGS if ".flags.income." in kind.__module__]
+OURS = [kind() for kind in RED_FLAGS if kind.__module__.split(".")[-2] in ("income", "meetings")]
 CONTRACTS = "contracts/2026.csv"
 POND, OTHER_POND = "2024-03,二组鱼塘,王家养殖场,8000", "2024-04,四组鱼塘,李家养殖场,8000"
 RENT = {CONTRACTS: contracts(POND)}

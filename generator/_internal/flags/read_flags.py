@@ -20,7 +20,7 @@ from generator._internal.flags.find_flags import VillageFlags, by_money, county_
 from generator._internal.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
 from generator._internal.git.queries import read_head_state
 from generator._internal.history.corrections.correction_kinds import CorrectionHistory
-from generator._internal.history.corrections.published_corrections import read_corrections
+from generator._internal.history.corrections.published_corrections import has_log, read_corrections
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import with_shown
 from generator._internal.history.history_cache import HistoryCache, PackedHistory
@@ -46,7 +46,9 @@ def read_books(
     # No red flag reads the reminders, the calendar or its findings.
     checked = CheckedVillage(check_tables(package, config, as_of), (), as_of, None)
     clear_balance_cache()
-    return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
+    books = corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
+    books.lacks_log = not has_log(config)
+    return books
 
 
 def corrected_books(

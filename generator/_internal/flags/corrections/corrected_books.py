@@ -14,7 +14,12 @@ from generator._internal.history.corrections.masked_corrections import without_n
 
 
 class CorrectedBooks(Books):
-    """Books that know their ``corrections``, those of the register among them."""
+    """Books that know their ``corrections``, those of the register among them.
+
+    ``lacks_log`` is set only where flags are not cached: the cache outlasts the first line of the log.
+    """
+
+    lacks_log = False
 
     def __init__(
         self, checked_village: CheckedVillage, config: CountyConfig, corrections: CorrectionHistory

@@ -22,7 +22,6 @@ from generator._internal.history.corrections.moved_money import (
     may_hide_money,
     moved_money,
 )
-from generator._internal.history.corrections.published_corrections import has_log
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared, short_digest
 
@@ -93,7 +92,7 @@ class CorrectionFlag(RedFlag):
         elif books.corrections.is_shallow:
             yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
         if isinstance(books, CorrectedBooks):
-            if books.corrections.has_history and not has_log(books.config):
+            if books.corrections.has_history and books.lacks_log:
                 reason = _(
                     "没有公开日志，哪一期公开过只能看现在的登记簿。"
                     "登记簿里删去了一期的那一行，这一期的改动就可能看不到，或者算到后一期的结余上；"
