@@ -52,6 +52,10 @@ _CEILING = lazy_regex(
 )
 _BESIDES = lazy_regex("[另每各并再]|其[中余他]|同时")
 _EACH = lazy_regex(r"每(\w)[^,\d]*(\d+(?:\.\d+)?)元")
+COSTS_NOTHING = lazy_regex(
+    r"(?:^|[，,。；;])\s*(?:(?:村?集体|村里?|本村|村委会?|社区|合作社)(?:不用?|无需)(?:[出花掏]钱|出资|[承负]担(?:任何)?费用)"
+    r"|(?:不[动使]?用|不花|无需)(?:村?集体|村里?)的?(?:资金|经费|钱|出[钱资]))"
+)
 _ENTERED_WITHIN = timedelta(15)
 OVERRUN = Decimal("1.1")
 
@@ -182,6 +186,8 @@ def _approvals(
         if act is not None and not act.search("。".join(own)):
             continue
         limit, stating = limit_of(meeting, about)
+        if amount and not limit and any(_grants_no_money(about, one) for one in own):
+            continue
         passed = stating if limit and act is None else "。".join(own)
         matter = Matter([books.without_citations(about)], keys, passed, limit)
         later = later_on(books, meeting, matter, day)
@@ -192,6 +198,11 @@ def _approvals(
         elif limit is not None:
             state = DecisionState.DECIDED
         yield Decision(state, meeting.row, meeting.days[0], limit, passed, later=later)
+
+
+def _grants_no_money(about: str, sentence: str) -> bool:
+    """Return whether ``sentence`` says that the village pays nothing, and approves no other matter."""
+    return bool(COSTS_NOTHING.search(sentence)) and ("同意" not in sentence or _is_on(about, sentence))
 
 
 def _best(approvals: Iterable[Decision]) -> Decision | None:

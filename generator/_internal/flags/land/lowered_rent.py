@@ -8,7 +8,8 @@ from decimal import Decimal
 
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.newest_rows import lasting_key
-from generator._internal.checks.books.resolutions import covered, resolved_on
+from generator._internal.checks.books.phrases.written_sums import sums_in
+from generator._internal.checks.books.resolutions import Passage, covered, resolved_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
@@ -16,6 +17,7 @@ from generator._internal.checks.calendar.dates import reporting_day
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name
 from generator._internal.flags.land.leases import lease_of
+from generator._internal.flags.land.rent_parts import as_sum, clauses_with_rates, is_unread_part
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag, NotCompared
@@ -45,7 +47,8 @@ def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompare
         if (gap := gap - paid) < _LEAST or days < _FEWEST_DAYS:
             continue
         since = period.start - timedelta(366)
-        allowed = covered(resolved_on(books, row, gap, _LET_OFF, since), gap, {})
+        passages = resolved_on(books, row, gap, _LET_OFF, since)
+        allowed = covered([read for one in passages if (read := _with_sum(one, row, rent))], gap, {})
         if (gap := gap - allowed) < _LEAST:
             continue
         # A first or last year's rent may fall due in the year after or before.
@@ -58,9 +61,13 @@ def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompare
             _("「{name}」的合同全年有效，一年租金 {rent} 元，")
             if days == year
             else _("「{name}」的合同这一年有效 {days} 天，按天数折算租金 {rent} 元，")
-        ) + _(
-            "{table}的「本年应收」只有 {due} 元；"
-            "其中相差的 {gap} 元，没有找到减免它的会议或预收的记录，备注也没有写原因。"
+        ) + (
+            _("{table}的「本年应收」只有 {due} 元；其中相差的 {gap} 元，从会议的原话里算不出也在减免之内。")
+            if passages
+            else _(
+                "{table}的「本年应收」只有 {due} 元；"
+                "其中相差的 {gap} 元，没有找到减免它的会议或预收的记录，备注也没有写原因。"
+            )
         )
         message = message.format(
             name=row.text("标的"),
@@ -81,6 +88,16 @@ def lowered_rents(red_flag: RedFlag, books: Books) -> Iterator[Flag | NotCompare
         )
     reason = _("有的合同「本年应收」少于一年的租金，可能是分期、预收或减免，从记录里无法核对。")
     yield from red_flag.unproved(books, reason, doubtful)
+
+
+def _with_sum(passage: Passage, row: Row, rent: Decimal) -> Passage | None:
+    """Return ``passage`` with the sum of the part that it lets off; None if that cannot be computed."""
+    if sums_in(passage.words, with_rates=False):
+        return passage
+    clauses = list(filter(_LET_OFF.search, clauses_with_rates(passage.words)))
+    if words := "。".join(filter(None, (as_sum(row, rent, one) for one in clauses))):
+        return passage._replace(words=words)
+    return None if any(map(is_unread_part, clauses)) else passage
 
 
 def _days_run(row: Row) -> int:

@@ -11,7 +11,6 @@ from generator._internal.checks.books.minutes.meetings import Meeting, days_name
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.own_sums import clauses_of, parts_on
 from generator._internal.checks.books.phrases.references import with_digits
-from generator._internal.checks.books.phrases.revised_sums import as_share_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.resolutions import excused, passages_on
@@ -26,6 +25,7 @@ from generator._internal.checks.books.wording import (
     share_named,
 )
 from generator._internal.flags.land.rent_debts import ANY_RENT, Debt, is_contract, total_owed
+from generator._internal.flags.land.rent_parts import as_sum, clauses_with_rates, is_unread_part, is_waiver
 from generator._internal.flags.red_flag import title_of_rows
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
@@ -34,8 +34,6 @@ from generator._internal.system.lazy_regex import lazy_regex
 DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|减免|免[交收]")
 DEFERRED = affirmed(DELAY.pattern)
 _LOWERED = affirmed("(?:[减降][低少]?|下调|调整)[为到至]")
-_WAITING = lazy_regex("[缓延迟]")
-_MONTHS = lazy_regex(r"(\d+|[一二两三四五六七八九十]+)个月(?![以之]?[内后前])")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
 _UNTIL = lazy_regex("[缓延迟][交缴期]?[到至]([^,;。]+)")
@@ -122,12 +120,9 @@ def term_end(meeting: Meeting, words: str, debt: Debt) -> date:
 def _waived(debt: Debt, said: Iterable[str]) -> Iterator[str]:
     """Yield the clauses of ``said`` that waive a sum or a share, and so outlast a deferral beside them."""
     for words in said:
-        if sums_in(own := _in_yuan(debt, "，".join(filter(_is_waiver, clauses_of(words))))):
+        own = _in_yuan(debt, "，".join(filter(is_waiver, clauses_of(words))))
+        if sums_in(own, with_rates=False):
             yield own
-
-
-def _is_waiver(words: str) -> bool:
-    return "免" in words and not _WAITING.search(words)
 
 
 def grouped(
@@ -154,7 +149,7 @@ def words_on(
 ) -> str:
     """Return a meeting's words that let a debt off; of a meeting before ``since``, only a waiver."""
     words = next(filter(None, map(deferred(meeting).get, same)), "")
-    return words if max(meeting.days) >= since or _is_waiver(words) else ""
+    return words if max(meeting.days) >= since or is_waiver(words) else ""
 
 
 def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Debt, str]:
@@ -163,7 +158,7 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
     clauses = {
         sentence: "，".join(
             one
-            for one in clauses_of(sentence)
+            for one in clauses_with_rates(sentence)
             if DEFERRED.search(one) and (is_agreed or not _ASKED.search(one))
         )
         for sentence in filter(DEFERRED.search, meeting.sentences)
@@ -197,10 +192,17 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
         if any(map(sums_in, own_words)):
             said = [words for words in said if words in own_words or not sums_in(words)]
         if term_end(meeting, "。".join(said), debt) >= books.as_of:
-            found[debt] = "。".join(_in_yuan(debt, words) for words in said)
+            read = "。".join(_in_yuan(debt, words) for words in said)
+            if sums_in(read, with_rates=False) or not defers_unread_part(read):
+                found[debt] = read
         elif waived := "。".join(_waived(debt, said)):
             found[debt] = waived
     return found
+
+
+def defers_unread_part(words: str) -> bool:
+    """Return whether ``words`` defer or waive a part of the rent whose sum they do not name."""
+    return any(DEFERRED.search(one) and is_unread_part(one) for one in clauses_with_rates(words))
 
 
 def reductions(debts: Sequence[Debt], meeting: Meeting) -> dict[Debt, str]:
@@ -219,23 +221,13 @@ def reductions(debts: Sequence[Debt], meeting: Meeting) -> dict[Debt, str]:
 
 
 def _in_yuan(debt: Debt, words: str) -> str:
-    """Return ``words``; if all that they defer is a share, with the sum that this is of the debt's rent."""
+    """Return ``words``; if all that they defer is a part, with the sum that this is of the debt's rent."""
     deferring = [one for one in clauses_of(words) if DEFERRED.search(one)]
     rent = debt.row.number("本年应收" if is_contract(debt.row) else "应收") or debt.amount
     if len(deferring) > 1:
         return words
-    clause = "".join(deferring)
-    said = as_share_of(rent, clause) or _as_months_of(debt.row.number("年租金") or rent, clause)
+    said = as_sum(debt.row, rent, "".join(deferring))
     return _of_row(said, debt.row) if said else words
-
-
-def _as_months_of(rent: Decimal, clause: str) -> str:
-    """Return words that waive the sum, if ``clause`` waives some months of a year's ``rent``; else ""."""
-    months = _MONTHS.findall(plain(clause))
-    if len(months) != 1 or "免" not in clause or _WAITING.search(clause) or sums_in(clause):
-        return ""
-    count = in_figures(months[0].replace("两", "二"))
-    return f"减免{rent * Decimal(count) / 12:.2f}元" if count.isdigit() else ""
 
 
 def _of_row(words: str, row: Row) -> str:

@@ -37,6 +37,7 @@ from generator._internal.flags.land.rent_minutes import (
     EVERYBODY,
     deferrals,
     deferred_until,
+    defers_unread_part,
     grouped,
     reductions,
     said_of,
@@ -82,6 +83,7 @@ class UnpaidRent(RedFlag):
         "那一期起表里没有算、而对方相同、写着欠款人或者金额相同的收入，不减去，在疑点里列出。"
         "已经算作以后一年「已收」的钱，不再算作补交。补交的钱写的人或标的和表里不全一样的，列为没有比对。"
         "会议只缓交、减免一半或几成的，和减免几个月的，按该收的租金折成钱数；把租金减为一个总数的，差额算作减免。"
+        "按亩减免的，乘以会议写的亩数，没有写就用合同的；只说一部分、算不出是多少的，照全数问，并附上原话。"
         "会议议了这笔租金、而没有读到缓交或减免的，照表里的数问，并附上原话。"
         "全年有效的合同，「本年应收」比一年的租金少 100 元以上，没有会议减免、往年也没有多收的，也问；"
         "写了备注的、可能是预收或还没有到期的，列为没有比对。"
@@ -283,6 +285,8 @@ class UnpaidRent(RedFlag):
                 return _("会后已经过了 {days} 天（程序的默认值）").format(days=self.days)
             if (debt.row.day("签订日") or date.min) > max(meeting.days):
                 return _("合同是会后才签的")
+            if defers_unread_part(words):
+                return _("像是只缓交或减免一部分，没有读出是多少")
             return _("没有读到同意缓交这一笔")
 
         # Meetings on other things are quoted only where there is none on its own.

@@ -16,6 +16,7 @@ from typing import ClassVar
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.decisions import (
+    COSTS_NOTHING,
     OVERRUN,
     Decision,
     DecisionState,
@@ -183,6 +184,8 @@ class _Undecided(RedFlag):
             return _("写到的 {day} 的会议，决议后来像是改了。").format(day=decision.day)
         if decision.limit is None and (lost := lost_vote(decision.vote)):
             return _("写到的 {day} 的会议，记录里没有读到通过了这件事。").format(day=decision.day) + lost
+        if decision.limit is None and COSTS_NOTHING.search(decision.text):
+            return _("写到了 {day} 的会议，记录里却像是说村集体不出钱。").format(day=decision.day)
         if decision.limit is None:
             said = _("写到了 {day} 的会议；程序只会对字眼，在记录里没有找到同意这件事的字句，请读原话。")
             return said.format(day=decision.day)
@@ -419,6 +422,7 @@ class MeetingOnOtherMatter(_Undecided):
         "其余摘要像是这件事的支出（会后一年内；会后没有按它付大额的，连同会前四个月），不论付给谁，"
         "加起来比同意的数多一成以上的，只列出来，工程表里有的事按工程表比；"
         "摘要里没有这件事的名称、又没有写会议的，查不出来。"
+        "会议写明村集体不出钱、又没有定钱数的，不算同意了这笔支出。"
         "同一天有几份记录的，按把这件事的名称、地点和期次写得最全的那一份。"
         "采购、安装、材料、配件、运费、人工这类词不算名称：「路灯采购款」和「安装路灯」是同一件事。"
         "只有「人员」「补贴」「设备」这类词相同的，不是同一件事；名称只有一部分相同、会议又没有定钱数的，列为没有比对。"

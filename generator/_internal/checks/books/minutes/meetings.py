@@ -28,6 +28,7 @@ SHORT_DAY = lazy_regex(r"(?<![\d.\-/])(\d\d?)[./](\d\d?)(?=\s?[^\W\d万元亩]{0
 AND = lazy_regex("[和与及、]")
 REFUSAL = lazy_regex(
     r"不同意(?!的|\d)|否决|驳回|不通过|[未没][有能获得到予被表决审议]{0,4}(?:通过|批准|同意|采纳)|暂不|不予|暂缓(?![交缴收])|再议|搁置"
+    r"|(?:是否|要不要)[^。；;]{0,16}(?:[再待另]定|再研究|另行|下次)"
 )
 _APPROVAL = lazy_regex(r"\s*(?:会议|一致)?(?:同意|批准)(?!的|\s*\d+\s*[人票户名])")
 REVOCATION = lazy_regex("取消|撤[销消回]|废[止除]|作废|(?:不再|停止|[终中]止)(?:执行|实施)")
@@ -35,7 +36,7 @@ _DROPPED = lazy_regex("不再(?:进行|购[买置]|[修新]?建设?|安装)$")
 # Words that decide something, unlike those that give a reason. To bar a bidder is to decide on the works.
 _GRANTING = lazy_regex("同意|批准|决定|改[为由用]|重新|资格")
 _FORBIDDEN = lazy_regex(
-    r"(?:不(?:得|准|许|能|可|允许|再|作|(?=承|参[与加]|追加|增加|变更))|禁止|严禁)(?!超|[高低多少]于)[^，,]*"
+    r"(?:不(?:得|准|许|能|可|允许|再|作|(?=承(?!担(?:任何)?费用)|参[与加]|追加|增加|变更))|禁止|严禁)(?!超|[高低多少]于)[^，,]*"
 )
 # Where the records of meetings are: item, part, and the columns of the day, the matter and the sum.
 _RECORDS = (
