@@ -51,3 +51,16 @@ def test_a_list_that_was_purged_from_the_history_is_not_asked_about(tmp_path: Pa
 
 def test_a_county_with_a_publication_log_is_not_told_that_it_has_none(tmp_path: Path):
     assert "没有公开日志" not in county_with_list(tmp_path).run("flags", "qingshi")
+
+
+def test_the_audit_site_says_so_while_the_publication_log_is_missing(tmp_path: Path):
+    county = county_with_list(tmp_path)
+
+    def is_said():
+        county.run("build")
+        pages = (county.root / "site-audit").rglob("*.html")
+        return any("登记簿里删去了一期" in page.read_text(encoding="utf-8") for page in pages)
+
+    assert not is_said()
+    (county.root / "disclosure-log.jsonl").unlink()
+    assert is_said()

@@ -9,6 +9,7 @@ from generator._internal.flags.read_flags import read_flags
 from generator._internal.records.find_files import walk_county
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import pay, project
+from tests.support.flags.officers import roster
 from tests.support.flags.paid_twice import small_county
 from tests.support.sample import AS_OF
 
@@ -29,8 +30,8 @@ def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_
 
     assert "2 笔支出，共 5,045.00 元" in said.sentence
     assert said.largest == (
-        "「2026年4月 财务收支」第 3 行（4,830.00 元）",
-        "「2026年3月 财务收支」第 3 行（215.00 元）",
+        "「2026年4月 财务收支」第 3 行（4,830.00 元） 付丁某用款",
+        "「2026年3月 财务收支」第 3 行（215.00 元） 购打印纸",
     )
 
 
@@ -47,7 +48,7 @@ def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
     said = village_flags(booked(tmp_path, {}, *entries)).spot_check
 
     assert "25 笔支出，共 2,275.00 元" in said.sentence
-    assert len(said.largest) == 20 and said.largest[-1].endswith("（42.00 元）")
+    assert len(said.largest) == 20 and said.largest[-1].endswith("（42.00 元） 购第6种用品")
 
 
 def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_find_it(tmp_path):
@@ -60,3 +61,11 @@ def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_
 
     assert "金额最大的" in one and "只写一个村名可以看到要抽查" not in one
     assert "金额最大的" not in both and "只写一个村名可以看到要抽查" in both
+
+
+def test_a_spot_check_prints_no_officers_name(tmp_path):
+    [line] = village_flags(
+        booked(tmp_path, roster(), "2026-03-05,甲青松报销车费,办公费,,35,")
+    ).spot_check.largest
+
+    assert line.endswith("某某报销车费")

@@ -12,6 +12,7 @@ from typing import TypeVar
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
+from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.passed_corrections import passed_corrections
 from generator._internal.flags.evidence.invoices import InvoiceOverused, InvoiceShort
 from generator._internal.flags.flag_ids import with_ids
@@ -54,6 +55,7 @@ from generator._internal.flags.unseen_records import (
     unused_parties,
     with_unseen,
 )
+from generator._internal.history.log_cache import has_log
 from generator._internal.messages import _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, id_of_subject
 from generator._internal.system.lazy_regex import lazy_regex
@@ -122,6 +124,7 @@ class VillageFlags:
     standing: Mapping[str, str] = field(default_factory=dict)
     spot_check: SpotCheck = field(default_factory=SpotCheck)
     unfit: tuple[str, ...] = ()
+    has_history: bool = False
 
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
@@ -134,7 +137,7 @@ def by_money(flag: Flag) -> tuple[Decimal, str, int, str]:
     return -abs(flag.amount or flag.stand_in or Decimal(0)), flag.village, flag.day.toordinal(), flag.id
 
 
-def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
+def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bool = True) -> VillageFlags:
     """Return the flags of one village. ``books`` hold the checked records, not those masked for pages.
 
     Corrections are looked at if they are ``CorrectedBooks``.
@@ -180,7 +183,8 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
     ]
     left_out, unfit = tuple(_left_out(books)), tuple(unfit_parties(books))
     flags = [one for one in found if isinstance(one, Flag)]
-    rest = () if only_facts else _attempt("spot-check", lambda: [spot_check(books, flags)], failures)
+    is_checked = with_spot_check and not only_facts
+    rest = _attempt("spot-check", lambda: [spot_check(books, flags)], failures) if is_checked else ()
     forget_tables()
     books.forget()
     return replace(
@@ -188,9 +192,25 @@ def village_flags(books: Books, *, only_facts: bool = False) -> VillageFlags:
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
         unfit=unfit,
+        has_history=isinstance(books, CorrectedBooks) and books.corrections.has_history,
         standing=standing,
         spot_check=next(iter(rest), SpotCheck()),
     )
+
+
+def missing_log(slug: str, found: VillageFlags, config: CountyConfig) -> list[NotCompared]:
+    """Return notes on what a county without a publication log hides.
+
+    They are no part of ``found``: that is cached, and the log's first line would outdate every village's.
+    """
+    if not found.has_history or has_log(config):
+        return []
+    reason = _(
+        "没有公开日志，哪一期公开过只能看现在的登记簿。"
+        "登记簿里删去了一期的那一行，这一期的改动就可能看不到，或者算到后一期的结余上；"
+        "张贴日期改过的、名单的承诺去掉的，也看不出"
+    )
+    return [NotCompared(kind.name, slug, reason) for kind in CORRECTION_FLAGS]
 
 
 def _unsure_reversals(books: Books) -> Iterator[NotCompared]:

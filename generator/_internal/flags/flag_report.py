@@ -243,12 +243,10 @@ class FlagReport:
     def _spot_check(self) -> Iterator[str]:
         """Yield the payments that only their words let pass; of several villages, where to find them."""
         found = self.found
-        checks = (found.unseen(slug).spot_check for slug in found.villages)
-        check = next((one for one in checks if one.largest), None)
-        if check and len(found.villages) > 1:
+        if len(found.villages) != 1:
             yield _("规则只认得一部分说法，换个说法就可能查不出；只写一个村名可以看到要抽查的支出。")
-        elif check:
-            yield "\n  ".join((check.sentence, *check.largest))
+        elif (check := found.unseen(next(iter(found.villages))).spot_check).largest:
+            yield without_unseen("\n  ".join((check.sentence, *check.largest)))
 
     def _minutes(self) -> Iterator[str]:
         """Yield what only a meeting's words let pass, by rule; of several villages, each rule's largest."""

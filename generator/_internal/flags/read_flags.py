@@ -16,11 +16,17 @@ from generator._internal.checks.check_village import CheckedVillage, check_table
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
-from generator._internal.flags.find_flags import VillageFlags, by_money, county_flags, village_flags
+from generator._internal.flags.find_flags import (
+    VillageFlags,
+    by_money,
+    county_flags,
+    missing_log,
+    village_flags,
+)
 from generator._internal.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
 from generator._internal.git.queries import read_head_state
 from generator._internal.history.corrections.correction_kinds import CorrectionHistory
-from generator._internal.history.corrections.published_corrections import has_log, read_corrections
+from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import with_shown
 from generator._internal.history.history_cache import HistoryCache, PackedHistory
@@ -46,9 +52,7 @@ def read_books(
     # No red flag reads the reminders, the calendar or its findings.
     checked = CheckedVillage(check_tables(package, config, as_of), (), as_of, None)
     clear_balance_cache()
-    books = corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
-    books.lacks_log = not has_log(config)
-    return books
+    return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
 
 
 def corrected_books(
@@ -91,7 +95,7 @@ class CountyFlags:
         log = read_flag_log(self.villages[slug], self.config, self.as_of)
         flags = log.named((*own.flags, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
-        notes = own.not_compared + others.not_compared
+        notes = (*own.not_compared, *others.not_compared, *missing_log(slug, own, self.config))
         rest = VillageFlags((), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit)
         self._rest[slug] = _packed(rest)
         gone = log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing, unfit=own.unfit)
@@ -115,7 +119,7 @@ def read_flags(
     chosen = {village.slug: village for village in county.villages if slugs is None or village.slug in slugs}
     history_of = packed_histories(config, county, *(cache or (memory_database(), "")))
     tasks = [(one, history_of(one.folder) if one.slug in chosen else None) for one in county.villages]
-    make_reader = partial(_VillageReader, config, as_of, current_language())
+    make_reader = partial(_VillageReader, config, as_of, current_language(), len(chosen) == 1)
     result, packed, facts = CountyFlags(config, county, as_of, chosen), {}, []
     found = parallel_map(_VillageReader.read, tasks, workers=workers, make_state=make_reader)
     for village, (own, shared) in zip(county.villages, found, strict=True):
@@ -151,9 +155,10 @@ def packed_histories(
 
 
 class _VillageReader:
-    """Reads villages in one process."""
+    """Reads villages in one process. Only the report on a single village prints its spot check."""
 
-    def __init__(self, config: CountyConfig, as_of: date, language: Language | None) -> None:
+    def __init__(self, config: CountyConfig, as_of: date, language: Language | None, is_single: bool) -> None:
+        self._is_single = is_single
         self._config, self._as_of, self._language = config, as_of, language
         self._reader = PackageReader(config)
 
@@ -163,7 +168,7 @@ class _VillageReader:
         with use_language(self._language), gc_paused():
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
-            found = village_flags(books, only_facts=history is None)
+            found = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
             del books  # or the garbage collector would visit every cell
         return _packed(replace(found, facts={})), VillageFlags(facts=found.facts, failures=found.failures)
 

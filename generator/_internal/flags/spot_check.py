@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from decimal import Decimal
 from typing import NamedTuple
 
+from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.flags.flagged_rows import flagged_entries
+from generator._internal.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import linked_entries
 from generator._internal.flags.income.pay import counts_as_pay
+from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import title_with_amount
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
@@ -45,5 +46,12 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     sentence = _(
         "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点，也没有对到工程、分红、借款、报酬等表里的钱。"
         "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
-    ).format(count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0))))
-    return SpotCheck(sentence, tuple(title_with_amount(entry.row, entry.amount) for entry in largest))
+    ).format(count=len(rest), amount=money(total_of(rest)))
+    return SpotCheck(sentence, tuple(_described(entry, books) for entry in largest))
+
+
+def _described(entry: LedgerEntry, books: Books) -> str:
+    """Return a payment's place, sum and summary, masked as the rows of a flag are."""
+    cells = dict(row_without_officers(flagged_row(entry.row), books).cells)
+    summary = cells.get(entry.row.table.schema.name_of("lead") or "", "")
+    return " ".join((title_with_amount(entry.row, entry.amount), *summary.split()))

@@ -146,3 +146,9 @@ def _redates_earlier_lines(last_moment: str, appended: list[LogEntry]) -> bool:
         return False
     last = replace(appended[0], moment=datetime.fromisoformat(last_moment))
     return days_of([last, *appended])[0] != days_of([last])[0]
+
+
+def has_log(config: CountyConfig) -> bool:
+    """Return whether the county has published anything with a log."""
+    log = config.root / LOG
+    return log.is_file() and log.stat().st_size > 0

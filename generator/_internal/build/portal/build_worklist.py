@@ -15,6 +15,7 @@ from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.build.write_output import WriteResult, is_unchanged
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.lot_seed import lot_seed
+from generator._internal.history.log_cache import has_log
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import County
 from generator._internal.system.cache_database import CacheDatabase
@@ -33,9 +34,9 @@ def write_worklist(
     cache, sites = flags.database, BuiltSites(flags.database)
     seed = _seed(config, context.as_of, lists_head, cache)
     digests = flags.digests()
-    has_lists = config.settings.private_content is not None
+    sources = config.settings.private_content is not None, has_log(config)
     inputs = digest_of(
-        context.setup, repr((context.as_of, seed, has_lists, county.townships, digests, context.unbuilt))
+        context.setup, repr((context.as_of, seed, sources, county.townships, digests, context.unbuilt))
     )
     inputs = digest_of(inputs, *(f"{one.folder} {one.slug} {one.name} {one.kind}" for one in county.villages))
     former, front = sites.get(_WORKLIST), cache.get(_FRONT, inputs)

@@ -14,12 +14,7 @@ from generator._internal.history.corrections.masked_corrections import without_n
 
 
 class CorrectedBooks(Books):
-    """Books that know their ``corrections``, those of the register among them.
-
-    ``lacks_log`` is set only where flags are not cached: the cache outlasts the first line of the log.
-    """
-
-    lacks_log = False
+    """Books that know their ``corrections``, those of the register among them."""
 
     def __init__(
         self, checked_village: CheckedVillage, config: CountyConfig, corrections: CorrectionHistory

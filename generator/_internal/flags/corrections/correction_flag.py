@@ -92,13 +92,6 @@ class CorrectionFlag(RedFlag):
         elif books.corrections.is_shallow:
             yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
         if isinstance(books, CorrectedBooks):
-            if books.corrections.has_history and books.lacks_log:
-                reason = _(
-                    "没有公开日志，哪一期公开过只能看现在的登记簿。"
-                    "登记簿里删去了一期的那一行，这一期的改动就可能看不到，或者算到后一期的结余上；"
-                    "张贴日期改过的、名单的承诺去掉的，也看不出"
-                )
-                yield self.not_compared(books, reason)
             yield from (self._flag_on(case, books) for case in books.cases if self.raises(case))
 
     def _flag_on(self, case: CorrectionCase, books: CorrectedBooks) -> Flag:

@@ -17,11 +17,12 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.text_table import ZERO
 from generator._internal.history.corrections.correction_kinds import CorrectionHistory
 from generator._internal.history.corrections.moved_money import moved_money
-from generator._internal.history.corrections.published_corrections import has_log, read_corrections, with_log
+from generator._internal.history.corrections.published_corrections import read_corrections, with_log
 from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import record_name, with_shown
 from generator._internal.history.history_index import read_timeline
+from generator._internal.history.log_cache import has_log
 from generator._internal.history.logged_lines import is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import public_versions, record_of
 from generator._internal.history.timeline import Timeline

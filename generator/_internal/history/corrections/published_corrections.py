@@ -40,7 +40,7 @@ from generator._internal.history.corrections.register_versions import RegisterVe
 from generator._internal.history.corrections.shown_amounts import ShownAmounts
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.first_line import expected_first_line
-from generator._internal.history.log_cache import with_vanished_folders
+from generator._internal.history.log_cache import has_log, with_vanished_folders
 from generator._internal.history.logged_lines import (
     first_day_of_log,
     is_held_back,
@@ -325,12 +325,6 @@ def _last_day(checked_village: CheckedVillage, timeline: Timeline, config: Count
     if (begun := first_day_of_log(timeline.logged)) is not None:
         return min(last, begun - timedelta(days=1))
     return date.min if has_log(config) else last
-
-
-def has_log(config: CountyConfig) -> bool:
-    """Return whether the county has published anything with a log."""
-    log = config.root / LOG
-    return log.is_file() and log.stat().st_size > 0
 
 
 def _replaced_versions(

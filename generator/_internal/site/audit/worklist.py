@@ -13,6 +13,7 @@ from generator._internal.flags.find_flags import (
     VillageFlags,
     by_money,
     county_flags,
+    missing_log,
     red_flags_of,
     village_flags,
 )
@@ -120,8 +121,12 @@ def gather_worklist(
     for slug, own in worklist.examined.items():
         raised = own.log.named([*own.found.flags, *flags.get(slug, ())])
         worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
-        worklist.not_compared[slug] = (*own.found.not_compared, *notes.get(slug, ()))
         found = own.found
+        worklist.not_compared[slug] = (
+            *found.not_compared,
+            *notes.get(slug, ()),
+            *missing_log(slug, found, config),
+        )
         if gone := own.log.gone(
             raised, is_unsure=bool(found.left_out), standing=found.standing, unfit=found.unfit
         ):
