@@ -19,6 +19,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.flags.evidence.captions import may_be_bill
 from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid, sharing
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
@@ -27,10 +28,7 @@ from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.records.invoice_file import Invoices, village_invoices
-from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_BILL = lazy_regex("合同|协议|纪要|决议|通知|方案|验收|照片|回单|清单|审批|申请")
-_BILL = affirmed("发票|收据|收条|领条|票据|[小车]票")
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS, _YEAR = 180, 20, 365
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
@@ -74,12 +72,7 @@ def is_counted(books: Books, digest: str) -> bool:
 
 def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
     """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
-    return any(
-        not _NO_BILL.search(one.caption)
-        or _BILL.search(one.caption)
-        or one.sha256 in books.once(read_invoices)
-        for one in receipts
-    )
+    return any(may_be_bill(one.caption) or one.sha256 in books.once(read_invoices) for one in receipts)
 
 
 def _with_receipts(books: Books) -> list[_Invoiced]:

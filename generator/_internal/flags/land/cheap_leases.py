@@ -5,6 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
@@ -60,6 +61,7 @@ class LongCheapLease(RedFlag):
         "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，"
         "一年不超过 {yearly} 元）或者没有写租金，也没有找到决定它的会议。会议要议的是把它包出去，"
         "写了期限、租金的要和合同相符；没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
+        "写着已终止、最新的表里却还收着全年租金的，照样查。"
         "到期是指在最新的合同表那一年以前到期。租金低而看不出期限的，列为没有比对。"
         "没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
@@ -200,6 +202,7 @@ class LowRent(CountyRedFlag[Rents]):
         "不算低的也列为没有比对。最新的合同表那一年以前到期、「状态」写着已终止的，"
         "和一包几十年、账上另有分成的合同，不查。没有写数量、计量单位或租金的，"
         "和标的、备注里写的面积比数量大的，列为没有比对。"
+        "写着已终止、最新的表里却还收着全年租金的，照样查。"
         "文字里另写着钱数、总价或一次付清的，连同原话列为没有比对。"
         "问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
@@ -380,8 +383,14 @@ def _running(books: Books, *, with_sequels: bool = False) -> list[Lease]:
         lease
         for lease in leases
         if ((lease.row, *lease.sequels)[-1 if with_sequels else 0].day("到期日") or start) >= start
-        and lease.row.text("状态") != "已终止"
+        and (lease.row.text("状态") != "已终止" or _is_still_paid(lease, start))
     ]
+
+
+def _is_still_paid(lease: Lease, start: date) -> bool:
+    """Return whether a whole year's rent is due or received in the table that begins on ``start``."""
+    most = max(lease.row.number(column) or ZERO for column in ("本年应收", "已收"))
+    return lease.row.resource.period.start >= start and ZERO < (lease.rent or ZERO) <= most
 
 
 def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, Lease]]]:

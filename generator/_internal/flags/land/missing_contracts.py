@@ -72,8 +72,8 @@ class LetWithoutContract(RedFlag):
     rule = N_(
         "资源表写着发包、资产表写着出租，合同表里却没有那一年还有效的合同；或者发包的面积里，"
         "有 {percent}% 以上、至少 {least} 亩没有合同。没有填发包面积、「经营方式」写着家庭承包或到户的，"
-        "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前到期或已终止的除外；"
-        "合同在那一年里到期、又没有续签的，合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
+        "只凭字面就不查。只看最新的资源表和资产表。各年的合同表都算，那一年以前就到期或终止的除外；"
+        "合同在那一年里到期或终止、又没有续签的，合同没有写面积的，和出租的数量比合同多的，列为没有比对。"
         "备注里写的合同，标的在别的组或者是另一类东西的，"
         "面积够了列为没有比对，不够就不算。"
         "没有登记为发包或出租，备注却写着有人承包、租用，或者账上收了它的租金，又没有合同的，列为没有比对。"
@@ -118,7 +118,7 @@ class LetWithoutContract(RedFlag):
                     yield from self._ask(books, thing, running)
                 else:
                     passed.append(thing)
-            reason = _("有的资产资源登记为发包或出租，合同却在那一年里已经到期，没有找到续签的。")
+            reason = _("有的资产资源登记为发包或出租，合同却在那一年里已经到期或终止，没有找到续签的。")
             yield from self.unproved(books, reason, self._outlasting(books, passed, leases))
             unsized = [one for one in passed if one.area and any(not lease.area for lease in one.leases)]
             reason = _("有的发包的资源，合同没有按亩或平方米写面积，不知道是不是全部都有合同。")
@@ -162,9 +162,9 @@ class LetWithoutContract(RedFlag):
     ) -> list[tuple[Row, None]]:
         """Return the rows of the things that lack a contract when their register's period ends."""
         end = min([books.as_of, *(one.row.resource.period.end for one in things)])
-        if all(_runs_on(lease, end) for one in things for lease in one.leases):
+        lasting = [one for one in leases if _runs_on(one, end) and one.row.text("状态") != "已终止"]
+        if set(lasting).issuperset(lease for one in things for lease in one.leases):
             return []
-        lasting = [one for one in leases if _runs_on(one, end)]
         again = [_Thing(one.row, one.name, one.area) for one in things]
         _cover(again, lasting)
         return [(one.row, None) for one in again if self._falls_short(one)]

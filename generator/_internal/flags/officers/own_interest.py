@@ -87,6 +87,7 @@ class OfficerBuilder(RedFlag):
         "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
         "这类支出不到 {least} 元的，也不列为没有比对。会议只看此前两年到此后 120 天的。"
+        "只在工程的备注里写到村干部的，列为没有比对。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -136,6 +137,9 @@ class OfficerBuilder(RedFlag):
         reason = _("有的慰问，收款人写的是村干部的职务，没有附票据，无法核对。")
         yield from self.unproved(books, reason, to_posts)
         yield from within_names(self, books, within, self.least)
+        asked = {job.row for jobs in found.values() for job in jobs}
+        reason = _("有的工程的备注里有村干部的姓名或职务，看不出是不是由干部承揽。")
+        yield from self.unproved(books, reason, [one for one in _remarked(books) if one[0] not in asked])
 
     def _payments(
         self,
@@ -189,6 +193,15 @@ class OfficerBuilder(RedFlag):
                 yield _Job(mention, entry.row, entry.day, entry.amount, entry.summary, key)
             elif entry.amount >= self.least and not has_bill(books, entry.row.receipts):
                 repaid.append((entry.row, entry.amount))
+
+
+def _remarked(books: Books) -> Iterator[tuple[Row, Decimal | None]]:
+    """Yield the projects whose remark names an officer, each with its price."""
+    for row in newest_rows(books, "projects"):
+        if mention_in(
+            books, row.text("备注"), row.day("开工日") or min(row.resource.period.end, books.as_of)
+        ):
+            yield row, row.number("合同价")
 
 
 def _awards(books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Job]:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import names_matter
+from generator._internal.checks.books.wording import names_matter, subject_of
 from generator._internal.system.lazy_regex import lazy_regex
 
 _COLLECTED = affirmed("代收")
@@ -29,9 +29,18 @@ def handed_on(books: Books) -> set[LedgerEntry]:
             held = {one: left for one, left in held.items() if left and entry.day - one.day <= _HELD_FOR}
             matter, rest = _VERBS.sub("", entry.summary), entry.amount
             own = [e for e in list(held)[-_MOST_COMPARED:] if names_matter(matter, _VERBS.sub("", e.summary))]
+            own = own or [
+                e for e in list(held)[-_MOST_COMPARED:] if held[e] == rest and _is_short_for(e, matter)
+            ]
             if sum(held[one] for one in own) >= rest:
                 found.add(entry)
                 for one in own:
                     share = min(rest, held[one])
                     held[one], rest = held[one] - share, rest - share
     return found
+
+
+def _is_short_for(collected: LedgerEntry, matter: str) -> bool:
+    """Return whether either name has all characters of the other: 医保 and 医疗保险."""
+    ours, theirs = set(subject_of(_VERBS.sub("", collected.summary))), set(subject_of(matter))
+    return len(ours & theirs) > 1 and (ours <= theirs or theirs <= ours)

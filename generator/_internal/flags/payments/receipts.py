@@ -19,7 +19,14 @@ from generator._internal.checks.books.wording import are_alike
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.invoices import excesses, has_bill, is_counted, paid_in_parts
+from generator._internal.flags.evidence.captions import names_bill
+from generator._internal.flags.evidence.invoices import (
+    excesses,
+    has_bill,
+    is_counted,
+    paid_in_parts,
+    read_invoices,
+)
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
@@ -245,6 +252,7 @@ class NoReceipt(RedFlag):
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
         "别的月份也付的小额水电费、话费、网费和银行的收费，列为没有比对。"
         "只附了照片、合同、清单、回单之类的（看说明的字面），算没有附；当月多数都是这样的，列为没有比对。"
+        "白条、情况说明、送货单也算没有附。村里多数说明写着发票或收据的，其余的（如收条）列为没有比对。"
     )
     why = N_("平时都附票据的村，偏偏没有票据的那一笔，可能是凭白条入的账。")
     innocent = N_("农户开不出发票；票据还没有扫描。")
@@ -303,7 +311,7 @@ class NoReceipt(RedFlag):
                     "同类相比，当月至少有 {others} 笔附了。"
                 )
                 if any(entry in backed for entry in lacking):
-                    message += _("其中有的附了文件，按说明是照片、合同、清单之类，不是发票或收据。")
+                    message += _("其中有的附了文件，按说明不是发票或收据。")
                 lacking.sort(key=lambda entry: -entry.amount)
                 total = total_of(lacking)
                 yield self.flag(
@@ -316,10 +324,28 @@ class NoReceipt(RedFlag):
                 )
         reason = _("有的支出没有附票据，摘要写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
         yield from self.unproved(books, reason, excused)
-        reason = _("有的支出附的文件，按说明是照片、合同、清单之类，看不出有没有发票或收据。")
+        reason = _("有的支出附的文件，按说明是白条、照片、合同、清单之类，看不出有没有发票或收据。")
         yield from self.unproved(books, reason, papered)
         reason = _("有的小额支出没有附票据，摘要写着水电费、话费之类，别的月份也付过。")
         yield from self.unproved(books, reason, bills)
+        reason = _("有的支出附的文件，说明里没有写是发票或收据，而别的支出多数写了，要打开看。")
+        yield from self.unproved(books, reason, self._oddly_captioned(books))
+
+    def _oddly_captioned(self, books: Books) -> list[tuple[Row, Decimal]]:
+        """Return the payments whose files may be anything, if most of the village's are known to be bills."""
+        backed = books.once(_backed)
+        unknown = [
+            entry
+            for entry, own in backed.items()
+            if not any(names_bill(one.caption) or one.sha256 in books.once(read_invoices) for one in own)
+        ]
+        return [
+            (entry.row, entry.amount)
+            for entry in (unknown if 2 * len(unknown) < len(backed) else ())
+            if has_bill(books, backed[entry])
+            and self._needs_one(books, entry)
+            and not self._is_to_households(books, entry)
+        ]
 
     def _is_small_bill(self, books: Books, entry: LedgerEntry) -> bool:
         kind = _UTILITY.search(entry.summary) if entry.amount <= 10 * self.least else None

@@ -117,7 +117,7 @@ class PaidAgain(RedFlag):
 
     name = "paid-again"
     kind = N_("重复报销")
-    title = N_("同样的金额，换个说法又付一次")
+    title = N_("同样的金额，像是又付了一次")
     question = N_("后一笔和前一笔是不是同一件事？")
     rule = N_(
         "{days} 天内（不满 1000 元的，{small_days} 天内）"

@@ -17,6 +17,7 @@ from generator._internal.flags.income.linked import all_links, likely_note, link
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, firm_name, offers_of, projects_of, side_of
+from generator._internal.flags.works.remarks import tells_of_other_builder, tells_of_start_before
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -109,6 +110,7 @@ class StartBeforeTender(RedFlag):
         "招标记录的合同签订日早于它的开标日的，和开标以前就付款给施工单位的，也问；看不出是付给它的，列为没有比对。"
         "开标前 120 天内付给施工单位、看不出是为哪件事的，也列为没有比对。"
         "「进度」写着未开工的不看开工日。没有写这些日子的不查。金额是合同价，没有写就用预算。"
+        "只是备注像是这样说的，列为没有比对。"
     )
     why = N_("先做起来再补手续，招标的结果就早已定了。")
     innocent = N_("水毁抢修等不得。会议记录里同意、追认了的，不提出；只是项目叫抢险、抢修的，列为没有比对。")
@@ -129,6 +131,9 @@ class StartBeforeTender(RedFlag):
             early = [one for one in (link.all_entries if link else ()) if one.day < max(days)]
             paid = [one for one in early if _is_to_builder(books, project, one)]
             if not (deed := next(_early_deeds(project, max(days), paid), None)):
+                if tells_of_start_before(project, max(days)):
+                    reason = _("工程的备注像是说开标以前已经动工，不知道开工日对不对。")
+                    yield from self.unproved(books, reason, [(row, row.number("合同价"))])
                 unsure += ((one.row, one.amount) for one in early)
                 other |= {
                     one.row: one.amount
@@ -198,6 +203,7 @@ class BuilderNotWinner(RedFlag):
         "字号相同的劳务、装饰、建材公司是另一家。写法不全一样、只是像同一家的，列为没有比对。"
         "施工单位空着或写着自建、村集体、待定的不查；招过标、又付了款的，列为没有比对。"
         "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（出租、出售的除外）。"
+        "只是备注像是这样说的，列为没有比对。"
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
@@ -220,6 +226,9 @@ class BuilderNotWinner(RedFlag):
             winners = (tender.text("中选单位") for tender in tenders)
             fits = [sameness(project.builder, one) for one in winners if _is_one_firm(project.builder, one)]
             if not tenders or Sameness.CERTAIN in fits:
+                if tells_of_other_builder(project):
+                    reason = _("工程的备注像是说由别人施工，不知道实际是谁做的。")
+                    yield from self.unproved(books, reason, [(row, row.number("合同价"))])
                 continue
             if fits:
                 reason = _("施工单位和中选单位的写法不全一样，当作了同一家，不能肯定。")

@@ -261,7 +261,7 @@ class _Linker:
                 and is_in_time(link.stated, entry)
                 and self._most(link.stated, entry)
             ):
-                link.surplus[entry] = left
+                link.take(entry, left)
                 self._spend(link, entry, left)
 
     def _part(self, link: Link, entry: LedgerEntry) -> Decimal | None:

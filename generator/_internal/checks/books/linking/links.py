@@ -94,6 +94,15 @@ class Link:
         day = min(self.stated.stated_on or date.max, self.stated.row.resource.period.end)
         return all(entry.day > day for entry in self.surplus)
 
+    def take(self, entry: LedgerEntry, amount: Decimal) -> None:
+        """Count ``amount`` of ``entry`` towards what is missing; only the rest is surplus."""
+        if share := min(amount, self.missing):
+            self.booked += share
+            if entry not in self.entries:
+                self.entries.append(entry)
+        if amount > share:
+            self.surplus[entry] = amount - share
+
     def is_comparable(self, books: Books) -> bool:
         """Return whether the ledger is known wherever the missing money could stand."""
         return all(
