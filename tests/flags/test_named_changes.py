@@ -156,3 +156,9 @@ def test_the_report_says_what_the_lack_of_a_publication_log_hides(root: Path):
     printed = cunwu("flags", "qingshi", cwd=root).stdout
 
     assert printed.count("没有公开日志") == 1 and "登记簿里删去" in printed
+
+
+def test_words_that_were_changed_after_publication_are_quoted(root: Path):
+    put(root, leases({"标的": "二组荒沟"}, year=2025))
+
+    assert "二组鱼塘 → 二组荒沟" in cunwu("flags", "qingshi", cwd=root).stdout

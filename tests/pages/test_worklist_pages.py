@@ -181,3 +181,14 @@ def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
     assert listed.texts("td")[1:4] == ["1", "1", "1"]
     assert "另有 1 件问过、现在没有列出，其中已了结 1 件；没有记下是哪条规则" in listed.text
     assert "其中已了结 1 件" in Parsed(pages.rule(flag.name).content).text
+
+
+def test_a_closed_flag_that_is_gone_stays_in_the_tab_of_closed_ones():
+    worklist = large_worklist()
+    flag = replace(worklist.questions[0].flag, message="改正过的那一笔")
+    worklist.gone["v7"] = [GoneFlag("a" * 10, (Step.on(flag, StepKind.CLOSE, DAY, "审计", "看过"),))]
+
+    front, closed = (pages_of(worklist).listing(Selection(state=one)).content for one in ("", "closed"))
+
+    assert "已了结 <b>2</b>" in front and "改正过的那一笔" not in front
+    assert "改正过的那一笔" in closed and "还没有了结的" not in closed

@@ -221,7 +221,8 @@ class GoneFlag(NamedTuple):
         if self.is_closed:
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
         return _(
-            "疑点 {id} 现在不再出现，还没有了结：可能是那几行改了、删了，有了更新的表{mistyped}。"
+            "疑点 {id} 现在不再出现，还没有了结："
+            "可能是那几行或所附的收款人改了、删了，有了更新的表{mistyped}。"
             "答复和经过仍然保留，请看过再了结"
         ).format(id=self.id, mistyped="" if self.matter else _("，或者编号写错了"))
 

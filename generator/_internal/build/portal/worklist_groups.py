@@ -10,6 +10,7 @@ from generator._internal.build.flag_cache import FlagCache
 from generator._internal.build.portal.page_groups import LazyFile, PageGroup
 from generator._internal.build.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.flags.flag_log import FlagState
 from generator._internal.model.receipt import Stored
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
@@ -82,7 +83,8 @@ class WorklistGroups:
                 yield self._lazy(to.visits(scope.township), partial(pages.visit_sheet, scope.township))
 
         township = scope.township
-        around = (shared, pages.visits(township), pages.village_counts[township], pages.unclosed_gone(scope))
+        gone = [pages.gone_in(replace(scope, state=state)) for state in ("", FlagState.CLOSED)]
+        around = (shared, pages.visits(township), pages.village_counts[township], gone)
         return self._group(repr(scope), (around, self._keys_of(pages.within(scope))), make)
 
     def _village(self, village: Village) -> PageGroup:

@@ -178,7 +178,7 @@ class IndirectChange(CorrectionFlag):
 
     name, key, yields_to = "indirect-change", "indirect", (VanishedRows,)
     title = N_("表没有改，网页变了")
-    question = N_("登记、票据、名单、规则或外观改了，公开过的网页跟着变了。是谁决定的？为什么？")
+    question = N_("公开过的网页变了：是表有错暂不公开，还是登记、票据、名单、规则或外观改了？为什么？")
     rule = N_("记录的文件没有改，公开过的网页却变了，牵动 {least:,} 元以上。")
     why = N_("不动表，改规则或模板也能改变村民看到的数。")
     innocent = N_("县里统一改了算法；前面一期更正以后，空着的余额跟着变")

@@ -21,7 +21,7 @@ _FAR = timedelta(days=90)
 
 
 def passed_corrections(books: Books) -> Iterator[NotCompared]:
-    """Yield a note for each that changed a term or how it was decided, and one that counts them all."""
+    """Yield a note for each that changed a cell, unless it is a mere update, and one that counts them all."""
     if not isinstance(books, CorrectedBooks) or not books.cases:
         return
     rules, rule = [kind.of(books.config) for kind in CORRECTION_FLAGS], LargeCorrection()
@@ -37,6 +37,12 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
             record=correction.subject.title, day=correction.day
         )
         yield rule.not_compared(books, reason + changed_figures(correction, books))._replace(names_rows=True)
+    for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
+        if changes := changed_figures(correction, books):
+            reason = _("{record}在 {day} 改过，没有列为疑点；别的规则只看改过以后的。").format(
+                record=correction.subject.title, day=correction.day
+            )
+            yield rule.not_compared(books, reason + changes)._replace(names_rows=True)
     if days := sorted(correction.since for correction in passed):
         reason = _(
             "公开以后的更正和更新，有 {count} 处没有列为疑点；见各份记录的「更正记录」，"

@@ -59,12 +59,6 @@ class _Job(NamedTuple):
     key: str = ""
 
 
-def _why_unknown(books: Books) -> str:
-    return (
-        "" if officers_of(books) else _("没有干部名册、监督委员会或选举的记录，不知道谁是干部，没有比对姓名")
-    )
-
-
 class OfficerBuilder(RedFlag):
     """Works given or paid to an officer."""
 
@@ -101,8 +95,6 @@ class OfficerBuilder(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each officer, with projects, tenders and payments in that order."""
-        if (reason := _why_unknown(books)) and (books.resources("projects") or books.resources("tenders")):
-            yield self.not_compared(books, reason)
         found: dict[str, list[_Job]] = {}
         # Each job that is let pass, with the one for which a meeting or its age speaks.
         cleared: list[tuple[_Job, _Job]] = []
@@ -243,8 +235,6 @@ class OfficerTenant(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract, on its latest row."""
-        if reason := _why_unknown(books):
-            yield self.not_compared(books, reason)
         payers, handed_in = _officers_paying(books), list[tuple[Row, Decimal | None]]()
         remarked: list[tuple[Row, Decimal | None]] = []
         within: list[tuple[Row, Decimal]] = []
@@ -318,8 +308,6 @@ class OfficerOnWelfare(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each officer; the latest list comes first."""
-        if reason := _why_unknown(books):
-            yield self.not_compared(books, reason)
         found: dict[str, list[tuple[Mention, Row]]] = {}
         unsure: list[tuple[Row, Decimal | None]] = []
         for row in books.rows("welfare_list"):

@@ -13,7 +13,7 @@ from generator._internal.checks.books.officers import (
     officers_named,
     officers_of,
 )
-from generator._internal.checks.books.parties import parties_of, party_files
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
@@ -172,7 +172,7 @@ class HandlerApproves(RedFlag):
         "一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。"
         "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，只比字面。"
         "一格里含着另一格的名字、又没有名册上的第二个人的，写着「本人」「同上」的，和审批人看不出是谁的，列为没有比对。"
-        "经办人或审批人空着的那几笔，比不了。"
+        "经办人或审批人空着的那几笔，列为没有比对。"
     )
     why = N_("自己经手、自己批准的钱，没有第二个人把关。")
     innocent = N_("同名的两个人；另有人在票据上签了字，表上没有写。")
@@ -183,9 +183,7 @@ class HandlerApproves(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each person and year; the largest payment comes first."""
-        files = books.once(party_files).values()
-        if not any(one.handler and one.approver for file in files for one in file.by_row.values()):
-            yield self.not_compared(books, _("没有记下经办人和审批人，没有比对"))
+        if not books.package.parties:
             return
         settled = {
             (a.entry.row.resource.path, a.entry.row.index) for a in books.once(advances_of) if a.left <= 0

@@ -65,15 +65,16 @@ def keep_parties(
         say("sheet-parties-number", count=personal)
     if (named, []) == fit_lines(lines or [], keys):
         return
-    overwrites = any(
-        old not in ("", new)
+    overwrites = sum(
+        any(old not in ("", new) for old, new in zip(before, named.get(index, Parties()), strict=True))
         for index, before in carried.items()
-        for old, new in zip(before, named.get(index, Parties()), strict=True)
     )
     if not replaces and (overwrites or lost or lines is None):
         if is_named:
             say("sheet-parties-differ", path=shown)
         return
+    if overwrites:
+        say("sheet-parties-replaced", count=overwrites)
     columns = {place for record in draft.records for place in record.parties}
     if count := sum(any(name and at not in columns for at, name in enumerate(gone)) for gone in lost):
         say("sheet-parties-lost", count=count)

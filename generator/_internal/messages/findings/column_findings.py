@@ -321,6 +321,12 @@ CELL_MEANINGS: dict[str, Wording] = {
         "warning",
         example="账.xlsx | path=content_private/qingxi/qingshi/finance/2026-10.parties.csv",
     ),
+    "sheet-parties-replaced": Wording(
+        N_("以前记下的对方、经办人或审批人，有 {count} 行改成这张表上的"),
+        N_("这几列不在公开的表里，不算更正；请核对是不是有意改的"),
+        "warning",
+        example="账.xlsx | count=2",
+    ),
     "sheet-parties-lost": Wording(
         N_("以前记下的对方、经办人、审批人，有 {count} 行在这张表里认不准是哪一笔，不再保留"),
         N_("那几笔还在的，请在表上写好这三列，再交一次"),

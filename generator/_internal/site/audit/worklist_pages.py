@@ -67,21 +67,21 @@ class WorklistPages:
         """Yield every page of a township or rule that a link leads to."""
         for state in ("", *FlagState):
             selection = replace(scope, state=state)
-            if not state or self._selected(selection) or self.unclosed_gone(selection):
+            if not state or self._selected(selection) or self.gone_in(selection):
                 yield from (replace(selection, page=page) for page in self._page_numbers(selection))
 
     def _selected(self, selection: Selection) -> list[Question]:
         wanted = {selection.state} if selection.state else set(FlagState) - {FlagState.CLOSED}
         return [question for question in self.within(selection) if question.state in wanted]
 
-    def unclosed_gone(self, scope: Selection) -> list[tuple[str, GoneFlag]]:
-        """Return the flags that are gone though nobody has closed them, each with its village's slug."""
+    def gone_in(self, scope: Selection) -> list[tuple[str, GoneFlag]]:
+        """Return the flags of a tab that are gone, each with its village's slug."""
         return [
             (slug, gone)
             for slug in (() if scope.rule else self._worklist.gone)
             if scope.township in ("", self._worklist.villages[slug].township)
-            for gone in self._worklist.unclosed_gone(slug)
-            if scope.state in ("", gone.state)
+            for gone in self._worklist.gone[slug]
+            if (gone.state == scope.state if scope.state else not gone.is_closed)
         ]
 
     def _page_numbers(self, selection: Selection) -> range:
@@ -102,10 +102,11 @@ class WorklistPages:
         page, first = min(max(selection.page, 1), numbers[-1]), replace(selection, page=1)
         selected, everything = self._selected(selection), self.within(selection)
         counts = Counter[str](question.state for question in everything)
-        unlisted = self.unclosed_gone(replace(selection, state=""))
+        unlisted = self.gone_in(replace(selection, state=""))
         counts.update(gone.state for _slug, gone in unlisted)
+        counts[FlagState.CLOSED] += len(self.gone_in(replace(selection, state=FlagState.CLOSED)))
         counts[""] = counts.total() - counts[FlagState.CLOSED]
-        gone = self.unclosed_gone(selection) if page == 1 else []
+        gone = self.gone_in(selection) if page == 1 else []
         titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
         if any(one.status.reopening for one in everything) or any(
             gone.state is FlagState.OPEN for _slug, gone in unlisted

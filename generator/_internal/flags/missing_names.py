@@ -1,0 +1,73 @@
+"""Says which of the names that a red flag compares the records lack."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from generator._internal.checks.books.officers import officers_of
+from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.figures import money
+from generator._internal.flags.evidence.invoices import InvoiceOtherSeller
+from generator._internal.flags.income.other_payees import PaidToOther
+from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
+from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.flags.payments.amounts import SplitSpending
+from generator._internal.flags.payments.likeness import total_of
+from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.flags.payments.repeats import PaidAgain
+from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.messages import _
+
+_ON_OFFICERS = {OfficerBuilder, OfficerDebtor, OfficerTenant, OfficerOnWelfare}
+_ON_PAYEES = {
+    SplitSpending,
+    PaidAgain,
+    Hospitality,
+    OfficerBuilder,
+    OfficerDebtor,
+    PaidToOther,
+    InvoiceOtherSeller,
+}
+
+
+def missing_names(red_flag: RedFlag, books: Books) -> Iterator[str]:
+    """Yield a sentence for each kind of name that ``red_flag`` lacks: officers, payees, approvers."""
+    kind = type(red_flag)
+    if (
+        kind in _ON_OFFICERS
+        and not officers_of(books)
+        and any(map(books.resources, kind.needs or kind.also_reads))
+    ):
+        yield _("没有干部名册、监督委员会或选举的记录，不知道谁是干部，没有比对姓名")
+    if kind in _ON_PAYEES:
+        yield from books.once(_without_payee)
+    if kind is HandlerApproves:
+        yield from _without_approver(books)
+
+
+def _without_payee(books: Books) -> list[str]:
+    if books.config.settings.private_content is None:
+        return []
+    lacking = [one for one in books.payments if not parties_of(books, one).payee]
+    if lacking and len(lacking) == len(books.payments):
+        return [_("没有记下收款方，付给了谁只看了摘要")]
+    return _said_of(
+        lacking, _("{count} 笔支出（共 {amount} 元）没有记下收款方，付给了谁只看了摘要：{rows}。")
+    )
+
+
+def _without_approver(books: Books) -> list[str]:
+    named = ((one, parties_of(books, one)) for one in books.payments)
+    lacking = [one for one, parties in named if not (parties.handler and parties.approver)]
+    if len(lacking) == len(books.payments):
+        return [_("没有记下经办人和审批人，没有比对")]
+    return _said_of(lacking, _("{count} 笔支出（共 {amount} 元）没有记下经办人或审批人，没有比对：{rows}。"))
+
+
+def _said_of(entries: Sequence[LedgerEntry], sentence: str) -> list[str]:
+    rows = title_of_rows([one.row for one in sorted(entries, key=lambda one: -one.amount)])
+    return (
+        [sentence.format(count=len(entries), amount=money(total_of(entries)), rows=rows)] if entries else []
+    )

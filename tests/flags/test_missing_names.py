@@ -1,0 +1,35 @@
+"""A rule that compares names says where the records have none."""
+
+from __future__ import annotations
+
+from generator._internal.flags.find_flags import village_flags
+from tests.support.flags.books import books_of, ledger
+from tests.support.flags.officers import parties, roster
+
+PAID = ledger("2026-09-20,购水泥,维修养护,,830", "2026-10-18,购砂石,维修养护,,670")
+SEPTEMBER, OCTOBER = (
+    "2026-09-20,购水泥,830,鑫源建材,乙山,甲青松",
+    "2026-10-18,购砂石,670,顺达砂场,乙山,甲青松",
+)
+
+
+def noted(root, files, words, *lines):
+    found = village_flags(books_of(root, files, private=parties(*lines)))
+    return {one.name: one.reason for one in found.not_compared if words in one.reason}
+
+
+def test_the_rules_on_officers_say_that_there_is_no_roster(tmp_path):
+    assert noted(tmp_path / "a", PAID, "不知道谁是干部").keys() >= {"officer-builder", "officer-debtor"}
+    assert not noted(tmp_path / "b", PAID | roster(), "不知道谁是干部")
+
+
+def test_a_payment_without_payee_or_approver_is_named(tmp_path):
+    notes = noted(tmp_path, PAID, "没有记下", SEPTEMBER)
+
+    for rule in ("split-spending", "officer-builder", "hospitality", "handler-approves"):
+        assert "「2026年10月 财务收支」第 3 行" in notes[rule] and "9月" not in notes[rule]
+
+
+def test_a_ledger_is_told_of_missing_payees_only_if_some_are_missing(tmp_path):
+    assert "split-spending" in noted(tmp_path / "a", PAID, "没有记下收款方")
+    assert not noted(tmp_path / "b", PAID, "没有记下", SEPTEMBER, OCTOBER)
