@@ -142,3 +142,12 @@ def test_a_flag_that_grew_since_it_was_asked_says_so_until_it_is_asked_again(lat
 
     assert "问的时候是：「买水管 1,200.00 元」" in parse_flag_log(content).status(grown).note
     assert parse_flag_log(again).status(grown).note == ""
+
+
+@pytest.mark.parametrize("rest", ["主任个人已退回", "200", "pgfsmeajh"])
+def test_a_line_whose_digest_is_none_is_reported_and_invents_no_change(rest):
+    log = parse_flag_log(
+        f"编号,步骤,日期,经办,内容,校验值\nrecmfbkmmg,答复,2026-12-05,报账员,吃饭,{rest}\n".encode()
+    )
+
+    assert not log.steps and "第 2 行「校验值」" in log.problems[0]

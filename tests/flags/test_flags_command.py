@@ -234,7 +234,9 @@ def test_corrections_that_move_as_much_money_have_digests_of_their_own(root: Pat
 
 def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
     correct(root, PAPER)
-    written(root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,old\n")
+    written(
+        root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,olddigests\n"
+    )
 
     text = said(root)
 

@@ -155,7 +155,9 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
         broken = len(failures)
         if isinstance(red_flag, CountyRedFlag) and not lacks_lists:
             facts[name] = _attempt(name, partial(red_flag.facts, books), failures)
-            if facts[name] and (unseen := unseen_by(red_flag, books)):
+            if facts[name] and red_flag.compares_villages:
+                facts[f"{name}/village"] = (slug,)
+            if unseen := unseen_by(red_flag, books):
                 facts[f"{name}/unseen"] = (unseen,)
         if only_facts or not all(_applies(item, books) for item in red_flag.needs):
             continue
@@ -247,6 +249,10 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
                 _of_county(one, unseen.get(one.village)) if isinstance(one, Flag) else one
                 for one in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
             )
+            lacking = {slug for slug, one in unseen.items() if one.gaps or one.held_back}
+            reason = _("别的村有的表暂不公开或者账缺了月份，没有和那些表比对")
+            slugs = map(str, facts.get(f"{name}/village", ()))
+            found += (NotCompared(name, slug, reason) for slug in slugs if not lacking <= {slug})
     return _finished(found, failures)
 
 

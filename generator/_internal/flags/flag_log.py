@@ -24,11 +24,13 @@ from generator._internal.model.flag import Flag
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
 from generator._internal.records.find_files import FLAG_LOG
+from generator._internal.system.lazy_regex import lazy_regex
 
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
+_DIGEST = lazy_regex(f"[a-z]{{10}}|{_GONE}|")
 _OTHERS: dict[bool | None, str] = {True: "有", False: "没有", None: ""}
 
 
@@ -203,7 +205,8 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
-        if known := self.standing + self.unfit:
+        unfit = self.unfit and _("另外（不一定和它有关）：{said}").format(said=self.unfit)
+        if known := self.standing + unfit:
             return _("{said}。{standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state
 
@@ -224,7 +227,13 @@ class GoneFlag(NamedTuple):
             "疑点 {id} 现在不再出现，还没有了结："
             "可能是那几行或所附的收款人改了、删了，有了更新的表{mistyped}。"
             "答复和经过仍然保留，请看过再了结"
-        ).format(id=self.id, mistyped="" if self.matter else _("，或者编号写错了"))
+        ).format(id=self.id, mistyped=self._other_cause)
+
+    @property
+    def _other_cause(self) -> str:
+        if any(step.names_others for step in self.steps):
+            return _("，或者拿来比的别的村的表变了、暂不公开")
+        return "" if self.matter else _("，或者编号写错了")
 
 
 @dataclass(frozen=True, slots=True)
@@ -423,6 +432,8 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     kind = _KINDS.get(normalise_label(word))
     if is_too_long:
         return "内容", _("格子比表头多；有逗号的话要放在一对引号里")
+    if not _DIGEST.fullmatch(digest := normalise_label(digest).lower()):
+        return "校验值", _("应是十个字母；「内容」里有英文逗号的话，要放在一对引号里")
     if not name:
         return "编号", _("请写疑点的编号")
     if kind is None:
@@ -434,5 +445,5 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     except ValueError:
         return "日期", _("日期应写成 2026-01-31")
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
-    step = Step(name, kind, day, by, text, normalise_label(digest).lower(), matter, line)
+    step = Step(name, kind, day, by, text, digest, matter, line)
     return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

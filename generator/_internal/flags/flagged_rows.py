@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from decimal import Decimal
 from functools import lru_cache
 from typing import NamedTuple
 
 from generator._internal.checks.books.newest_rows import lasting_key
 from generator._internal.checks.books.officers import officers_of
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import mask_digits
@@ -138,6 +140,16 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         tuple(receipt.sha256 for receipt in row.receipts),
         short_digest("", *entered) if resource.salt else "",
     )
+
+
+def digest_with_parties(books: Books, row: Row, entry: LedgerEntry | None) -> str:
+    """Return a digest of what was entered in and beside a row, for a flag raised without its books."""
+    return short_digest(*_entered(row, _filled(row)), *(parties_of(books, entry) if entry else ()))
+
+
+def payment_cells(day: str, paid: str) -> tuple[tuple[str, str], ...]:
+    """Return the cells that such a flag shows of a payment."""
+    return ("日期", day), ("支出", f"{Decimal(paid):.2f}")
 
 
 def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:

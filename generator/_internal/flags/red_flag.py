@@ -331,6 +331,8 @@ class CountyRedFlag(RedFlag, Generic[_Fact]):
     for the whole county, so they must be few and small.
     """
 
+    compares_villages: ClassVar[bool] = True
+
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield nothing, unless one village alone can raise this flag too."""
         return iter(())

@@ -44,7 +44,8 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
         return SpotCheck()
     largest = sorted(rest, key=lambda entry: -entry.amount)[:_MOST_NAMED]
     sentence = _(
-        "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点，也没有对到工程、分红、借款、报酬等表里的钱。"
+        "账上另有 {count} 笔支出，共 {amount} 元，只看本村的记录（不算和别的村比出来的）没有列为疑点，"
+        "也没有对到工程、分红、借款、报酬等表里的钱。"
         "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
     ).format(count=len(rest), amount=money(total_of(rest)))
     return SpotCheck(sentence, tuple(_described(entry, books) for entry in largest))

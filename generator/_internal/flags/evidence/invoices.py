@@ -21,6 +21,7 @@ from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.evidence.captions import may_be_bill
 from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid, sharing
+from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
 from generator._internal.messages import N_, _
@@ -50,7 +51,8 @@ class _Invoiced:
 class LedgerInvoices(NamedTuple):
     """A ledger's payments with invoices, packed since a county has very many.
 
-    Each line of ``payments`` is line, key, day, amount and number=limit for each invoice, between tabs.
+    Each line of ``payments`` is line, key, day, amount, the digests of the row and its receipts, and
+    number=limit for each invoice, between tabs.
     """
 
     village: str
@@ -166,15 +168,13 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
             ledger = payments[0].entry.row.resource
             keys, lines = row_keys(ledger.table, ledger.table.schema), []
             for one in payments:
-                entry, limits = (
-                    one.entry,
-                    (f"{n}={'' if most is None else most}" for n, most in one.limits.items()),
+                entry, row = one.entry, one.entry.row
+                limits = (f"{n}={'' if most is None else most}" for n, most in one.limits.items())
+                digests = " ".join(
+                    (digest_with_parties(books, row, entry), *(r.sha256 for r in row.receipts))
                 )
-                lines.append(
-                    "\t".join(
-                        map(str, (entry.row.line, keys[entry.row.index], entry.day, entry.amount, *limits))
-                    )
-                )
+                cells = row.line, keys[row.index], entry.day, entry.amount, digests, *limits
+                lines.append("\t".join(map(str, cells)))
             yield LedgerInvoices(books.village.slug, ledger.stem, ledger.path, ledger.title, "\n".join(lines))
 
     def compare(self, facts: Sequence[LedgerInvoices], config: CountyConfig) -> Iterator[Flag]:
@@ -221,10 +221,13 @@ def _shared_between_villages(
                 shared |= {owners[number], ledger.village}
     for ledger in (ledger for ledger in facts if ledger.village in shared):
         for text in ledger.payments.split("\n"):
-            line, key, day, paid, *invoices = text.split("\t")
+            line, key, day, paid, digests, *invoices = text.split("\t")
+            entered, *receipts = digests.split()
             parts = (one.rpartition("=") for one in invoices)
             place = (ledger.village, LEDGER, ledger.stem, ledger.file, int(line), key, ledger.title)
-            row = FlaggedRow(*place, short_digest(day, paid, *invoices))
+            row = FlaggedRow(
+                *place, short_digest(entered, *invoices), payment_cells(day, paid), tuple(receipts)
+            )
             yield (
                 row,
                 date.fromisoformat(day),

@@ -83,6 +83,7 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
         "先发一部分，以后补齐。同一年的名单里已经补齐的，不提出；只在备注里写以后补发的，仍然要问。"
     )
     look_at = N_("拿县里的拨款数和名单的合计比，问几户实际收到多少。")
+    compares_villages = False
     needs = ("subsidy",)
     also_reads = ("subsidy_standard", _WELFARE)
 

@@ -27,11 +27,12 @@ from generator._internal.flags.evidence.invoices import (
     paid_in_parts,
     read_invoices,
 )
+from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest, without_covered
+from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, without_covered
 from generator._internal.model.receipt import ROLE, Receipt
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.system.lazy_regex import lazy_regex
@@ -42,6 +43,7 @@ _ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
 _NEEDS_NONE = affirmed("利息|手续费|分红|[还偿].*[借贷]|预支|暂借|借支")
 # What stands before and after such a word that only says what a thing was bought for: 购分红大会用桌椅.
 _BUYING = lazy_regex("(?:支?付)?[^借贷，；]{0,4}[购买][^借贷，；]*")
+_INCLUDED = lazy_regex("(?:[含及和加、]|包括)(?:银行|转账)?手续费")
 _THING = lazy_regex(r"(?![款金费第到]|支出)[\u4e00-\u9fff]{2}")
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
@@ -67,8 +69,8 @@ class _Use:
 class TableReceipts(NamedTuple):
     """The receipts that a table names, packed since a county has very many.
 
-    Each line of ``uses`` is a digest, line, day, amount, whether it is a counted invoice, and key, between
-    spaces.
+    Each line of ``uses`` is a digest, line, day, amount, whether it is a counted invoice, the row's digest,
+    and key, between spaces.
     """
 
     village: str
@@ -137,7 +139,8 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
             keys = row_keys(found.table, found.table.schema)
             lines = (
                 f"{u.receipt.sha256} {u.row.line} {u.day} {u.amount or 0} "
-                f"{bool(u.entry and is_counted(books, u.receipt.sha256)):d} {keys[u.row.index]}"
+                f"{bool(u.entry and is_counted(books, u.receipt.sha256)):d} "
+                f"{digest_with_parties(books, u.row, u.entry)} {keys[u.row.index]}"
                 for u in uses
             )
             yield TableReceipts(
@@ -152,10 +155,11 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
         for table in facts:
             for text in table.uses.split("\n"):
                 if counts[int(text[:15], 16)] > 1:
-                    digest, line, day, paid, counted, key = text.split(" ", 5)
+                    digest, line, day, paid, counted, entered, key = text.split(" ", 6)
                     uncounted |= {digest} if counted == "0" else set()
                     place = (table.village, table.item, table.stem, table.file, int(line), key, table.title)
-                    row = FlaggedRow(*place, short_digest(digest, day, paid), receipts=(digest,))
+                    cells = payment_cells(day, paid) if table.item == LEDGER else ()
+                    row = FlaggedRow(*place, entered, cells, (digest,))
                     shared.setdefault(digest, []).append((row, date.fromisoformat(day), Decimal(paid)))
         for digest, uses in shared.items():
             villages: dict[str, list[tuple[FlaggedRow, date, Decimal]]] = {}
@@ -369,7 +373,7 @@ class NoReceipt(RedFlag):
 
 def _needs_none(summary: str) -> bool:
     """Return whether a summary speaks of money for which nobody writes a bill, and not of a purchase."""
-    if (word := _NEEDS_NONE.search(summary)) is None:
+    if (word := _NEEDS_NONE.search(summary := _INCLUDED.sub("", summary))) is None:
         return False
     return not (_BUYING.fullmatch(summary, 0, word.start()) and _THING.match(summary, word.end()))
 

@@ -175,7 +175,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         StepKind.ASK: _("记下了。请另外告诉村里。") if is_hidden else _("问了。村里在「本月的事」里看得到。"),
         StepKind.REMIND: _("记下了：催过答复。"),
         StepKind.ANSWER: _("答复记下了。"),
-        StepKind.CLOSE: _("了结了。这几行以后再改，它会重新列出来。")
+        StepKind.CLOSE: _("了结了。这几行以后再改、规则仍然要问的，它会重新列出来。")
         if question
         else _("了结了。它以后再出现，会重新打开。"),
     }
