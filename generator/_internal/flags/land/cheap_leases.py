@@ -10,7 +10,7 @@ from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
 
-from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.decisions import OVERRUN, DecisionState, decision_of
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.own_sums import clauses_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
@@ -25,6 +25,7 @@ from generator._internal.flags.land.leases import (
     ENDLESS,
     KINDS,
     Lease,
+    areas_in,
     kind_of,
     largest_named,
     leases_of,
@@ -60,7 +61,8 @@ class LongCheapLease(RedFlag):
     rule = N_(
         "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，"
         "一年不超过 {yearly} 元）或者没有写租金，也没有找到决定它的会议。会议要议的是把它包出去，"
-        "写了期限、租金的要和合同相符；没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
+        "写了期限、面积、租金的要和合同相符；"
+        "没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
         "写着已终止、最新的表里却还收着全年租金的，照样查。"
         "到期是指在最新的合同表那一年以前到期。租金低而看不出期限的，列为没有比对。"
         "没有写年租金的，"
@@ -455,6 +457,8 @@ def _decision(books: Books, lease: Lease) -> DecisionState:
     ]
     readings[-1] = readings[-1]._replace(amount=round(rent, 2), sums=tuple(sums))
     if years and lease.years and lease.years > max(years) + 1:
+        return DecisionState.OTHER_MATTER
+    if 0 < sum(set(areas_in(decision.passed))) * OVERRUN < (lease.area or ZERO):
         return DecisionState.OTHER_MATTER
     quantity = lease.area if lease.area and "亩" in decision.passed else row.number("数量")
     price, agreed = rent / (quantity or 1), (rent, row.number("单价"), row.number("合同总额"))

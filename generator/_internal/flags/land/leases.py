@@ -187,13 +187,18 @@ def longest_named(row: Row) -> Decimal:
 
 def largest_named(row: Row) -> Decimal:
     """Return in 亩 the largest area that 标的 or 备注 names, whatever is said of it."""
-    areas = [Decimal(0)]
-    for number, unit in _AREA.findall(plain(f"{row.text('标的')};{row.text('备注')}")):
+    return max(areas_in(f"{row.text('标的')};{row.text('备注')}"), default=Decimal(0))
+
+
+def areas_in(text: str) -> list[Decimal]:
+    """Return in 亩 each area that ``text`` names."""
+    areas = []
+    for number, unit in _AREA.findall(plain(text)):
         size = (
             Decimal(number.replace(",", "")) if number[0].isdigit() else read_sum(f"{number}元") or Decimal(0)
         )
         areas.append(size if unit == "亩" else size * 15 if unit == "公顷" else size / _SQUARE_METRES_IN_MU)
-    return max(areas)
+    return areas
 
 
 def lease_of(row: Row) -> Lease:

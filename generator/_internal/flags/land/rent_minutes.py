@@ -49,6 +49,7 @@ _BETWEEN = lazy_regex(
 )
 # 三户承包户的旧欠, with no names before it.
 _SEVERAL = lazy_regex(r"(?:^|[，,。]|同意)\s*(?:[两二三四五六七八九十]+|[2-9]|\d\d)\s*户")
+_DEMANDED = affirmed("限期|限.{1,6}[内前]|立即|必须|照常|照[交收]|催[收缴交]|起诉|除外|不在此列")
 _REST = lazy_regex("[余剩已]")
 
 
@@ -184,6 +185,7 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
     meant = [debt for debt in debts if EVERYBODY.search(passed) or debt in in_text]
     if not meant and _SEVERAL.search(passed) and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
+    meant = [debt for debt in meant if not _is_told_to_pay(debt, clauses_of(passed))]
     found = {}
     for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):
         said = [words for one, words in clauses.items() if words and (debt in named[one] or not named[one])]
@@ -198,6 +200,12 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
         elif waived := "。".join(_waived(debt, said)):
             found[debt] = waived
     return found
+
+
+def _is_told_to_pay(debt: Debt, clauses: Sequence[str]) -> bool:
+    """Return whether the ``clauses`` cite a debt only to demand it."""
+    own = [one for one in clauses if debt.is_cited_in(one)]
+    return bool(own) and all(_DEMANDED.search(one) and not DEFERRED.search(one) for one in own)
 
 
 def defers_unread_part(words: str) -> bool:

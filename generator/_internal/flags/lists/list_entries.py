@@ -11,13 +11,16 @@ from functools import lru_cache
 from generator._internal.checks.books.phrases.household_names import head_of
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import places_of, plain
+from generator._internal.checks.books.wording import in_figures, plain
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ERASED, ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额", "备注")
 _FIRM = lazy_regex(r"合作社|农场|公司")
+_NUMBERED = lazy_regex(
+    r"(?:\w{2,}(?:村(?!民)|社区))?(\D*?)第?(\d+|[一二三四五六七八九十]+)(?:[村居]民|生产)?小?[组社队]?"
+)
 Household = tuple[str, str]
 
 
@@ -91,6 +94,6 @@ def welfare_lists(books: Books) -> Sequence[tuple[Resource, list[ListEntry]]]:
 @lru_cache(maxsize=256)
 def _group(text: str) -> str:
     """Return a group's name, so that 一组, 1 组 and 第一村民小组 are one."""
-    bare = re.sub(r"^第|村民小|小(?=组)", "", plain(text))
-    places = places_of(bare) if len(bare) <= 3 else ()
-    return next((number for _kind, number in places), bare)
+    if numbered := _NUMBERED.fullmatch(plain(text)):
+        return numbered[1] + in_figures(numbered[2])
+    return re.sub("(?<=.)(?:[村居]民)?小?组$", "", plain(text))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import groupby
@@ -20,6 +21,7 @@ from generator._internal.model.table import ZERO
 
 _ANOTHER = affirmed(r"同名|重名|另一|地块|[二两]块|[两二]处|配偶|老伴|补[发差]")
 _HALF = Decimal("0.5")
+_MANY_GROUPS = 3
 _Lists = Sequence[tuple[Resource, list[ListEntry]]]
 
 
@@ -43,6 +45,7 @@ class ListedTwice(RedFlag):
         "姓名后面的「户」「一家」「等 3 人」不算不同；"
         "写着同组另一位户主的姓名的（「某某之妻」），列为没有比对。"
         "姓名空着或已经删除的行不比。"
+        "最新一份按亩发的名单里，一个姓名在三个以上的组的，列为没有比对。"
     )
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
     innocent = N_(
@@ -90,6 +93,8 @@ class ListedTwice(RedFlag):
         yield from self.unproved(books, reason, list(_overlapping(lists)))
         reason = _("有的户主一栏里有同组另一位户主的姓名，看不出是不是同一户。")
         yield from self.unproved(books, reason, list(_named_after_others(lists)))
+        reason = _("同一个姓名在一份按亩发的名单里出现在三个以上的组，看不出是不是同一户。")
+        yield from self.unproved(books, reason, list(_in_many_groups(lists)))
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():
             by_list.setdefault(pairs[-1][1].resource.path, []).append(pairs)
@@ -159,6 +164,13 @@ def _named_after_others(lists: _Lists) -> Iterator[tuple[Row, Decimal | None]]:
             keys = ((entry.household[0], name) for name in names)
             if other := next((heads[key] for key in keys if key in heads), None):
                 yield from ((entry.row, entry.amount), (other.row, None))
+
+
+def _in_many_groups(lists: _Lists) -> Iterator[tuple[Row, Decimal]]:
+    """Yield the rows of each name that the newest list by area has in three groups or more."""
+    entries = next((own for _resource, own in reversed(lists) if own and own[0].unit == "亩"), [])
+    groups = Counter(name for _group, name in {one.household for one in entries})
+    return ((one.row, one.amount) for one in entries if groups[one.household[1]] >= _MANY_GROUPS)
 
 
 def _span(resource: Resource, entries: Sequence[ListEntry]) -> tuple[object, ...]:

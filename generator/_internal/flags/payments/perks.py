@@ -106,6 +106,7 @@ class Hospitality(RedFlag):
         "烟酒的牌子只认得常见的，后面跟着组、村、街、路的当作地名。"
         "这一条只认字眼：换了说法的吃喝送礼（只写酒的香型、度数，只写买了什么土产）查不出来，也不列为没有比对，要翻票据。"
         "只凭字面就不算的：接待信访、游客、群众，接待室的开支，和店名后面写着修路、水沟、维修、装修的。"
+        "这时另有饭钱的字眼，或者收款方是饭馆的，仍然算。"
     )
     why = N_("很多地方规定村级零招待；吃喝常常记在办公费、会议费或其他支出里。")
     innocent = N_("给防汛抢险的人管饭。")
@@ -135,7 +136,7 @@ class Hospitality(RedFlag):
                 lodged.append((entry.row, entry.amount))
             elif is_meal and entry.amount <= self.most and _MEALS_ARE_DUE.search(words):
                 due.append((entry.row, entry.amount))
-            elif not (kinds == {None} and _IS_A_BUILDING.search(entry.summary)):
+            elif not (kinds == {None} and _is_landmark(entry.summary, found)):
                 message = _("{day} 付了 {amount} 元，摘要、备注或收款方里有「{word}」。")
                 word = next((match for match in found if match.lastgroup), found[0])[0]
                 yield self.flag(
@@ -263,6 +264,12 @@ def _hospitality_in(*texts: str) -> tuple[str, tuple[re.Match[str], ...]]:
         clauses = (one for one in re.split("[,;/]", words) if not (_OTHERS.search(one) and "慰问" in one))
         found = tuple(_PROVISIONS.finditer(",".join(clauses)))
     return words, found
+
+
+def _is_landmark(summary: str, found: Sequence[re.Match[str]]) -> bool:
+    """Return whether all the words ``found`` are the name of a house at which work was done."""
+    house = _IS_A_BUILDING.search(plain(summary))
+    return house is not None and all(one.start() <= house.start() <= one.end() for one in found)
 
 
 def _holiday_of(holidays: Sequence[date], at: int) -> date:

@@ -233,6 +233,9 @@ class PaidAgain(RedFlag):
         reason = _("有的支出和前一笔金额相同、收款方也相同，像是为同一年付的，无法核对。")
         yearly = (one for one in _yearly_repeats(books) if one.row not in told)
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in yearly])
+        reason = _("有的支出和一周内的另一笔金额相同、又不是整百的数，摘要却不一样，无法核对。")
+        twins = (one for one in _close_twins(books) if one.row not in told)
+        yield from self.unproved(books, reason, [(one.row, one.amount) for one in twins])
         yield from self._of_same_month(books, repeats)
         yield from self._in_parts(books, asked)
 
@@ -297,6 +300,14 @@ class PaidAgain(RedFlag):
                 unsure[later.row] = amount
         reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
         yield from self.unproved(books, reason, list(unsure.items()))
+
+
+def _close_twins(books: Books) -> Iterator[LedgerEntry]:
+    """Yield the second of the only two payments of an odd sum, if within a week and in unlike words."""
+    for earlier, later in (equal for equal in books.once(equal_payments) if len(equal) == 2):
+        is_odd = earlier.amount == later.amount >= _LEAST_STRIKING and later.amount % 100
+        if is_odd and (later.day - earlier.day).days <= 7 and not are_alike(earlier.summary, later.summary):
+            yield later
 
 
 def _yearly_repeats(books: Books) -> Iterator[LedgerEntry]:

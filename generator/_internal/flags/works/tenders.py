@@ -30,6 +30,8 @@ _URGENT = affirmed(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
 WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_VOID = affirmed("废标|作废|无效|不合格|取消[^，,；;。]*资格")
+_OUTBID = lazy_regex(r"^\W*(?:无|未中[选标]|落选)?$|[高低贵]|[评得]分|排名|第[二三四]|工期")
 _SHORTLY = timedelta(120)
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
@@ -44,6 +46,7 @@ class SoleValidOffer(RedFlag):
     rule = N_(
         "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位和它的分公司、项目部、一队、二分队的几份报价算一家。竞价、出租、出售，"
         "和中选价本身高于控制价的，不按控制价排除。别的有效报价都没有写钱数、或者单位名称和中选的相近的，列为没有比对。"
+        "「原因」写着废标、无效的，算不合格；写着价钱、评分、工期以外的话的，列为没有比对。"
     )
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
     innocent = N_(
@@ -66,6 +69,7 @@ class SoleValidOffer(RedFlag):
                 offer
                 for offer in offers
                 if offer.text("是否合格") != "不合格"
+                and not (offer.text("结果") != "中选" and _VOID.search(offer.text("原因")))
                 and not (is_capped and ceiling and (offer.number("报价") or ZERO) > ceiling)
             ]
             count = len(offers) or int(tender.number("报价家数") or 0)
@@ -77,14 +81,18 @@ class SoleValidOffer(RedFlag):
             if all(_AGAIN.search(one.words) for one in resolved_on(books, tender, price, _NO_RIVAL, since)):
                 message = _said_of_offers(tender, offers, valid).format(name=tender.text("项目"), count=count)
                 yield self.flag([tender, *offers], price, message)
-        reason = _("有的比选，别的有效报价没有写钱数，或者名称和中选单位相近，不能肯定真有另一家。")
+        reason = _(
+            "有的比选，别的有效报价没有写钱数、另有落选的原因，或者名称和中选单位相近，不能肯定真有另一家。"
+        )
         yield from self.unproved(books, reason, doubtful)
 
 
 def _is_rival(tender: Row, offer: Row) -> bool:
     bidder, winner = offer.text("单位"), tender.text("中选单位")
     is_part = plain(bidder).startswith(plain(winner)) or plain(winner).startswith(plain(bidder))
-    return bool(offer.number("报价")) and not (is_part or same_party(bidder, winner))
+    return bool(offer.number("报价") and _OUTBID.search(offer.text("原因"))) and not (
+        is_part or same_party(bidder, winner)
+    )
 
 
 def _said_of_offers(tender: Row, offers: Sequence[Row], valid: Sequence[Row]) -> str:
