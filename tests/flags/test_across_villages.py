@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from generator._internal.flags.find_flags import county_flags, village_flags
+from generator._internal.flags.flag_log import FlagLog, Step, StepKind
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties
 
@@ -40,3 +43,13 @@ def test_a_village_is_told_that_another_villages_ledger_could_not_be_compared(tm
 
     notes = [(one.village, one.name) for one in found.not_compared if "别的村" in one.reason]
     assert notes == [("xi", "receipt-twice")] * is_broken
+
+
+def test_a_flag_that_is_gone_names_the_unasked_ones_of_its_rule(tmp_path):
+    flag = together(village(tmp_path, "xi"), village(tmp_path, "nan")).flags[0]
+    log = FlagLog({flag.id: (Step.on(flag, StepKind.CLOSE, flag.day, "审计", "看过"),)})
+    changed, other = replace(flag, subject="b"), replace(flag, name="paid-twice")
+
+    [gone] = log.gone([changed, other])
+
+    assert changed.id in gone.sentence and other.id not in gone.sentence

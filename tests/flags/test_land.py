@@ -106,7 +106,7 @@ def test_no_contract_is_called_missing_without_a_usable_table_of_contracts(tmp_p
         ),
         (contracts(HILL) | ledger("2026-01-05,收后山林木分成,经营收入,9000.00,", end="2026-01"), 0),
         (contracts(HILL | {"年租金": 300000}), 0),
-        (contracts(HILL | {"到期日": "2027-12-31"}), 0),
+        (contracts(HILL | {"到期日": "2027-12-31", "年租金": 30000}), 0),
     ],
 )
 def test_decades_for_next_to_nothing_need_a_meeting_or_a_share(tmp_path, files, count):
@@ -217,7 +217,7 @@ SEQUEL = FIRST | {"签订日": "2026-01-20", "开始日": "2045-01-01", "到期�
     ],
 )
 def test_a_tenants_chained_leases_are_one_term_under_a_like_name_or_of_one_size(tmp_path, cells, count):
-    flags = LongCheapLease().find(books_of(tmp_path, contracts(FIRST, SEQUEL | cells)))
+    flags = LongCheapLease(token_years=20).find(books_of(tmp_path, contracts(FIRST, SEQUEL | cells)))
     assert ["有 38 年" in one.message and "不能肯定" in one.message for one in flags] == [True] * count
 
 

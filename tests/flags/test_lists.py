@@ -262,3 +262,12 @@ def test_a_household_that_only_changed_its_head_or_group_has_given_up_no_land(tm
     [one] = GrowingArea().find(books)
 
     assert isinstance(one, NotCompared) != is_flag
+
+
+@pytest.mark.parametrize("second", ["二组,罗某虎,3,105", "二组,向某丑,3,104"])
+def test_a_short_rate_keeps_its_id_and_opens_again_when_any_counted_row_changes(tmp_path, second):
+    [before] = short_paid(tmp_path, farmland("一组,向某子,2,105", "二组,向某丑,3,105"))
+    [after] = short_paid(tmp_path, farmland("一组,向某子,2,105", second))
+
+    assert before.id == after.id and before.digest != after.digest
+    assert "第 2、3 行" in before.message

@@ -122,4 +122,4 @@ def test_terms_that_were_signed_together_are_one(tmp_path, signed, count):
         {**row, "合同号": "2024-07", "签订日": signed, "开始日": "2043-01-01", "到期日": "2061-12-31"},
     )
     books = booked(tmp_path, {"contracts/2026.csv": table("contracts", *rows)})
-    assert len(LongCheapLease().examine(books)) == count
+    assert len(LongCheapLease(token_years=20).examine(books)) == count

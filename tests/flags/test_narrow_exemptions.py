@@ -50,6 +50,8 @@ def test_a_name_that_stands_in_three_groups_is_noted(tmp_path):
     [
         ("按废标处理", ["flag 126000"]),
         ("资质不合格", ["flag 126000"]),
+        ("未盖章，不参与评分", ["note 126000"]),
+        ("综合得分排名第二", []),
         ("没来", ["note 126000"]),
         ("报价较高", []),
     ],
@@ -89,9 +91,10 @@ def test_an_officers_duties_do_not_keep_the_post_from_being_counted(tmp_path):
     assert said(MoreOfficersPaid(), books) == ["flag 4000"]
 
 
-def test_a_purchase_that_includes_a_fee_needs_a_receipt(tmp_path):
+@pytest.mark.parametrize("words", ["购音响（含手续费）", "砂石及装车手续费", "办证手续费"])
+def test_a_purchase_that_includes_a_fee_needs_a_receipt(tmp_path, words):
     entries = [f"2026-04-0{n},购第{n}种用品,办公费,,{300 + n},,发票 sha256:{str(n) * 64}" for n in (1, 2, 9)]
-    files = ledger(*entries, "2026-04-05,购音响（含手续费）,办公费,,4260")
+    files = ledger(*entries, f"2026-04-05,{words},办公费,,4260")
 
     assert said(NoReceipt(), books_of(tmp_path, files)) == ["flag 4260"]
 

@@ -69,3 +69,11 @@ def test_a_spot_check_prints_no_officers_name(tmp_path):
     ).spot_check.largest
 
     assert line.endswith("某某报销车费")
+
+
+def test_a_monthly_payment_takes_one_place_in_a_spot_check(tmp_path):
+    wages = [f"2026-{month:02}-25,{month}月保洁费,其他支出,,1200," for month in range(1, 13)]
+
+    said = village_flags(booked(tmp_path, {}, *wages, "2026-03-05,购打印纸,办公费,,215,")).spot_check
+
+    assert "13 笔支出" in said.sentence and len(said.largest) == 2 and "共 12 笔" in said.largest[0]

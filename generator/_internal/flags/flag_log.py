@@ -30,6 +30,7 @@ COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑�
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
+_MOST_SUCCESSORS = 3
 _DIGEST = lazy_regex(f"[a-z]{{10}}|{_GONE}|")
 _OTHERS: dict[bool | None, str] = {True: "有", False: "没有", None: ""}
 
@@ -154,6 +155,7 @@ class GoneFlag(NamedTuple):
 
     It ``is_unsure`` while some of the village's tables cannot be compared. ``standing`` says what the
     records still show of its matter, and ``unfit`` which files of parties no longer fit the ledger.
+    ``successors`` are the ids of the village's unasked flags of the same rule.
     """
 
     id: str
@@ -161,6 +163,7 @@ class GoneFlag(NamedTuple):
     is_unsure: bool = False
     standing: str = ""
     unfit: str = ""
+    successors: tuple[str, ...] = ()
 
     @property
     def state(self) -> FlagState:
@@ -206,7 +209,9 @@ class GoneFlag(NamedTuple):
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
         unfit = self.unfit and _("另外（不一定和它有关）：{said}").format(said=self.unfit)
-        if known := self.standing + unfit:
+        said = _("同一条规则另有没问过的疑点（如 {ids}），可能就是它改过以后的样子。")
+        successors = said.format(ids=_("、").join(self.successors)) if self.successors else ""
+        if known := self.standing + successors + unfit:
             return _("{said}。{standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state
 
@@ -306,12 +311,16 @@ class FlagLog:
         unfit: Sequence[str] = (),
     ) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
-        raised = {flag.id for flag in flags}
-        return [
+        raised = {flag.id: flag.name for flag in flags}
+        unasked: dict[str, list[str]] = {}
+        for name in (one for one in raised if one not in self.steps):
+            unasked.setdefault(raised[name], []).append(name)
+        gone = [
             GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), "".join(unfit))
             for name, steps in self.steps.items()
             if name not in raised
         ]
+        return [one._replace(successors=tuple(unasked.get(one.rule, ())[:_MOST_SUCCESSORS])) for one in gone]
 
 
 def _why_open_again(flag: Flag, reply: Step) -> str:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
 from generator._internal.flags.income.land_projects import land_projects
@@ -42,17 +43,22 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     ]
     if not rest:
         return SpotCheck()
-    largest = sorted(rest, key=lambda entry: -entry.amount)[:_MOST_NAMED]
+    alike: dict[object, list[LedgerEntry]] = {}
+    for entry in sorted(rest, key=lambda entry: -entry.amount):
+        alike.setdefault((entry.amount, subject_of(entry.summary)), []).append(entry)
+    largest = list(alike.values())[:_MOST_NAMED]
     sentence = _(
         "账上另有 {count} 笔支出，共 {amount} 元，只看本村的记录（不算和别的村比出来的）没有列为疑点，"
         "也没有对到工程、分红、借款、报酬等表里的钱。"
         "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
     ).format(count=len(rest), amount=money(total_of(rest)))
-    return SpotCheck(sentence, tuple(_described(entry, books) for entry in largest))
+    return SpotCheck(sentence, tuple(_described(own, books) for own in largest))
 
 
-def _described(entry: LedgerEntry, books: Books) -> str:
-    """Return a payment's place, sum and summary, masked as the rows of a flag are."""
+def _described(alike: list[LedgerEntry], books: Books) -> str:
+    """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
+    entry = alike[0]
+    more = _("（金额相同、摘要相近的共 {count} 笔）").format(count=len(alike)) if alike[1:] else ""
     cells = dict(row_without_officers(flagged_row(entry.row), books).cells)
     summary = cells.get(entry.row.table.schema.name_of("lead") or "", "")
-    return " ".join((title_with_amount(entry.row, entry.amount), *summary.split()))
+    return " ".join((title_with_amount(entry.row, entry.amount), *summary.split())) + more

@@ -56,7 +56,7 @@ class LongCheapLease(RedFlag):
 
     name = "long-cheap-lease"
     kind = N_("低价超长期发包")
-    title = N_("一包几十年，租金很少或者没有")
+    title = N_("期限很长，租金很少或者没有")
     question = N_("这么长的期限、这么低的租金，是谁定的？")
     rule = N_(
         "合同期限在 {years} 年以上，每亩每年不超过 {per_mu} 元（不按亩算的，"
@@ -64,6 +64,7 @@ class LongCheapLease(RedFlag):
         "写了期限、面积、租金的要和合同相符；"
         "没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
         "写着已终止、最新的表里却还收着全年租金的，照样查。"
+        "每亩每年不超过 {token_per_mu} 元的，{token_years} 年以上就问。"
         "到期是指在最新的合同表那一年以前到期。租金低而看不出期限的，列为没有比对。"
         "没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
@@ -85,10 +86,18 @@ class LongCheapLease(RedFlag):
     years: int = 20
     per_mu: Decimal = Decimal(50)
     yearly: Decimal = Decimal(1200)
+    token_years: int = 10
+    token_per_mu: Decimal = Decimal(5)
 
     def applies_to(self, lease: Lease) -> bool:
         """Return whether a contract is that long and that cheap."""
-        return self.is_long(lease) and self._is_cheap(lease)
+        return (self.is_long(lease) and self._is_cheap(lease)) or self._is_token(lease)
+
+    def _is_token(self, lease: Lease) -> bool:
+        """Return whether land is let for next to nothing, and for years if not decades."""
+        if lease.rent is None or not lease.area or (lease.years or ZERO) < self.token_years:
+            return False
+        return lease.rent <= self.token_per_mu * lease.area
 
     def is_long(self, lease: Lease) -> bool:
         """Return whether a contract is that long."""
@@ -120,7 +129,9 @@ class LongCheapLease(RedFlag):
         )
         long = (one for one in _running(books) if self.is_long(one) and not self.applies_to(one))
         yield from worded_rents(self, books, long)
-        for lease in filter(self.applies_to, _running(books, with_sequels=True)):
+        asked = list(filter(self.applies_to, _running(books, with_sequels=True)))
+        sequels = {row for lease in asked for row in lease.sequels}
+        for lease in (one for one in asked if self.is_long(one) or one.row not in sequels):
             renewal = self._renewal(lease)
             state = _decision(books, replace(lease, years=(lease.years or ZERO) + renewal))
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
@@ -147,6 +158,9 @@ class LongCheapLease(RedFlag):
                 per_mu=self.per_mu,
                 yearly=self.yearly,
             )
+            if not self.is_long(lease):
+                said = _("每亩不超过 {per_mu} 元的，{years} 年以上就问。")
+                message += said.format(per_mu=self.token_per_mu, years=self.token_years)
             joined = _("同时签下、首尾相接的几份合同，期限是合在一起算的。") if lease.sequels else ""
             if lease.is_guessed:
                 joined = _(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from itertools import groupby
+from itertools import chain, groupby, islice
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -22,7 +22,7 @@ from generator._internal.flags.lists.list_entries import (
 )
 from generator._internal.flags.red_flag import CountyRedFlag
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.flag import Flag, NotCompared, short_digest
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 
@@ -30,6 +30,7 @@ _STEPS = (Decimal(1), Decimal("0.1"), Decimal("0.01"))
 _WELFARE = "welfare_list"
 # Each household gets what it is found to need, which may be less than the standard.
 _MEANS_TESTED = ("低保", "临时救助")
+_MOST_LINES = 8
 _Rates = dict[tuple[str, int, str], dict[tuple[Decimal, bool], list[ListEntry]]]
 
 
@@ -48,6 +49,7 @@ class PaidRate:
 
     ``draft`` is a flag on the first of them in the newest list. A rate that ``is_derived`` comes from
     amounts, to the fen; rounding may have taken less than ``slack`` off their sum, ``amount``.
+    ``lines`` are the first few of them in that list.
     """
 
     scheme: str
@@ -60,6 +62,7 @@ class PaidRate:
     amount: Decimal
     slack: Decimal
     draft: Flag
+    lines: tuple[int, ...]
 
 
 class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
@@ -110,15 +113,17 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
         found, later = _rates(books)
         for (scheme, year, unit), rates in found.items():
             for (rate, is_derived), entries in sorted(rates.items()):
-                newest = next(one for one in entries if one.resource is entries[-1].resource)
+                last = entries[-1].resource
+                newest, *further = islice((one for one in entries if one.resource is last), _MOST_LINES)
                 title = newest.resource.item.schemes.get(scheme, scheme)
-                draft = self.flag([newest.row], None, "", known_by=entries[0].row)
+                draft = _standing_for(self.flag([newest.row], None, ""), entries, f"{scheme}/{year}/{unit}")
+                lines = tuple(last.table.lines[one.position] for one in (newest, *further))
                 quantity = sum(map(attrgetter("quantity"), entries), ZERO)
                 sums = [one.amount + later.get(one, ZERO) for one in entries] if is_derived else []
                 amount = sum(sums, ZERO) if is_derived else rate * quantity
                 slack = sum((next((step for step in _STEPS if not one % step), ZERO) for one in sums), ZERO)
                 yield PaidRate(
-                    title, year, unit, rate, is_derived, len(entries), quantity, amount, slack, draft
+                    title, year, unit, rate, is_derived, len(entries), quantity, amount, slack, draft, lines
                 )
 
     def compare(
@@ -148,6 +153,14 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
                     yield NotCompared(self.name, village, _means_tested(short), names_rows=True)
                 else:
                     yield _worded(short, year, grades[0])
+
+
+def _standing_for(draft: Flag, entries: Sequence[ListEntry], subject: str) -> Flag:
+    """Return a flag on one row so that its digest changes with the household of any of ``entries``."""
+    row, names = draft.rows[0], ",".join(chain.from_iterable(map(attrgetter("household"), entries)))
+    unsealed = row.unsealed and short_digest(row.unsealed, names)
+    row = row._replace(digest=short_digest(row.digest, names), unsealed=unsealed)
+    return replace(draft, subject=subject, rows=(row,))
 
 
 def _due(paid: PaidRate, grades: Sequence[Decimal]) -> Decimal | None:
@@ -193,6 +206,9 @@ def _worded(short: Sequence[tuple[PaidRate, Decimal]], year: int, lowest: Decima
         count=sum(one.count for one, _grade in short),
         missing=money(missing),
     )
+    if len(first.lines) > 1:
+        said = _("这份名单里按这个数发的，前几行是第 {lines} 行；每种标准只列出一行。")
+        message += said.format(lines=_("、").join(map(str, first.lines)))
     if first.draft.rows[0].item == _WELFARE:
         message += _("这是{scheme}每人的钱数，按保障人数折算；没有写人数的当作一人。").format(
             scheme=first.scheme

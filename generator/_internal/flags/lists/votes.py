@@ -21,6 +21,7 @@ class VotesOutOfSight(RedFlag):
     question = N_("为什么这么多人没有到会场、投票站投票？")
     rule = N_(
         "一轮投票里，流动票箱占参加投票人数的 {box_percent}% 以上，或者委托投票占 {proxy_percent}% 以上。"
+        "两项相加占 {joint_percent}% 以上的也问。"
         "人数空着的当作没有；别的投票方式写了人数、差的又够这个比例的，列为没有比对。写出的比例取整数。"
     )
     why = N_("在会场以外投的票，别人容易看到投给了谁。这只是很弱的线索：送钱送物不会留在记录里。")
@@ -30,6 +31,7 @@ class VotesOutOfSight(RedFlag):
 
     box_percent: int = 20
     proxy_percent: int = 25
+    joint_percent: int = 40
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each election that has such a round."""
@@ -46,6 +48,8 @@ class VotesOutOfSight(RedFlag):
                     said = words.format(day=row.day("投票日"), voted=voted, count=count, share=share)
                     said += _("，达到了 {percent}%（程序的默认值）。").format(percent=percent)
                     elections.setdefault(row.resource.stem, []).append((row, said))
+            if said := self._said_of_both(row):
+                elections.setdefault(row.resource.stem, []).append((row, said))
         reason = _("没有写流动票箱或委托投票的人数，写了的投票方式加起来却比参加投票的少得多。")
         short = [row for row in books.rows("election", "投票") if self._leaves_room(row)]
         yield from self.unproved(books, reason, [(row, None) for row in short])
@@ -53,6 +57,17 @@ class VotesOutOfSight(RedFlag):
             message = "".join(said for _row, said in rounds) + _("这只是很弱的线索，不能说明选举有问题。")
             rows = list(dict.fromkeys(row for row, _said in rounds))
             yield self.flag(rows, None, message, subject=f"election/{stem}")
+
+    def _said_of_both(self, row: Row) -> str:
+        """Return the sentence on two shares that reach a line only together; else ""."""
+        voted, box, proxy = (row.number(one) or ZERO for one in ("参加投票", "流动票箱", "委托投票"))
+        are_below = box * 100 < voted * self.box_percent and proxy * 100 < voted * self.proxy_percent
+        if not are_below or (box + proxy) * 100 < voted * self.joint_percent:
+            return ""
+        return _(
+            "{day} 投票的 {voted} 人里，{box} 人用流动票箱，{proxy} 人委托别人（可能有同一批人），"
+            "两项相加达到了 {percent}%（程序的默认值）。"
+        ).format(day=row.day("投票日"), voted=voted, box=box, proxy=proxy, percent=self.joint_percent)
 
     def _leaves_room(self, row: Row) -> bool:
         """Return whether the other ways to vote leave a share for an empty cell that reaches its line."""

@@ -88,9 +88,10 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
 
 
 def may_name_officer(books: Books, party: str, day: date) -> bool:
-    """Return whether a party has an officer's name within longer words; three characters are a person."""
+    """Return whether a party has an officer's name or given name within words too long to be a person's."""
     return any(
-        officer.name in words and (officer.serves(day) or officer.is_disputed(day))
+        (officer.name in words or (len(officer.name) > 2 and words.startswith(officer.name[-2:])))
+        and (officer.serves(day) or officer.is_disputed(day))
         for words in _NAME_OR_WORDS.findall(simplified(party))
         for officer in officers_of(books)
     )

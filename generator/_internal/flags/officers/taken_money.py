@@ -234,7 +234,9 @@ def _person(books: Books, name: str, day: date) -> str:
     name = name.replace("村长", "主任")
     bare = _TITLE.sub("", name)
     if len(bare) > 1:
-        return bare
+        names = books.once(_officers_names)
+        in_full = [one for one in names if one[1:] == bare and bare not in names]
+        return in_full[0] if len(in_full) == 1 else bare
     posts = officers_named(books, name, day) if bare else holders_of(books, name.removeprefix("村"))
     serving = [one for one in posts if one.serves(day)]
     heads = [one for one in serving if "副" not in one.post and one.body != SUPERVISION]

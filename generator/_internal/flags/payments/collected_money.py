@@ -14,6 +14,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _COLLECTED = affirmed("代收")
 _HANDED_ON = affirmed("上[缴交解]|[代解转][缴交]|代[收付]")
 _VERBS = lazy_regex(f"{_HANDED_ON.pattern}|的")
+_HEALTH_COVER = lazy_regex("新农合|合作医疗")
 _HELD_FOR = timedelta(92)
 _MOST_COMPARED = 200
 
@@ -27,8 +28,8 @@ def handed_on(books: Books) -> set[LedgerEntry]:
             held[entry] = entry.amount
         elif held and not entry.is_income and _HANDED_ON.search(entry.summary):
             held = {one: left for one, left in held.items() if left and entry.day - one.day <= _HELD_FOR}
-            matter, rest = _VERBS.sub("", entry.summary), entry.amount
-            own = [e for e in list(held)[-_MOST_COMPARED:] if names_matter(matter, _VERBS.sub("", e.summary))]
+            matter, rest = _matter(entry), entry.amount
+            own = [e for e in list(held)[-_MOST_COMPARED:] if names_matter(matter, _matter(e))]
             own = own or [
                 e for e in list(held)[-_MOST_COMPARED:] if held[e] == rest and _is_short_for(e, matter)
             ]
@@ -40,7 +41,11 @@ def handed_on(books: Books) -> set[LedgerEntry]:
     return found
 
 
+def _matter(entry: LedgerEntry) -> str:
+    return _HEALTH_COVER.sub("医保", _VERBS.sub("", entry.summary))
+
+
 def _is_short_for(collected: LedgerEntry, matter: str) -> bool:
     """Return whether either name has all characters of the other: 医保 and 医疗保险."""
-    ours, theirs = set(subject_of(_VERBS.sub("", collected.summary))), set(subject_of(matter))
+    ours, theirs = set(subject_of(_matter(collected))), set(subject_of(matter))
     return len(ours & theirs) > 1 and (ours <= theirs or theirs <= ours)

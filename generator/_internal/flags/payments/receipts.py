@@ -43,7 +43,7 @@ _ACKNOWLEDGES = lazy_regex("收据|收条|领条|回单")
 _NEEDS_NONE = affirmed("利息|手续费|分红|[还偿].*[借贷]|预支|暂借|借支")
 # What stands before and after such a word that only says what a thing was bought for: 购分红大会用桌椅.
 _BUYING = lazy_regex("(?:支?付)?[^借贷，；]{0,4}[购买][^借贷，；]*")
-_INCLUDED = lazy_regex("(?:[含及和加、]|包括)(?:银行|转账)?手续费")
+_LARGEST_FEE = 1000
 _THING = lazy_regex(r"(?![款金费第到]|支出)[\u4e00-\u9fff]{2}")
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
@@ -256,6 +256,7 @@ class NoReceipt(RedFlag):
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
         "别的月份也付的小额水电费、话费、网费和银行的收费，列为没有比对。"
         "只附了照片、合同、清单、回单之类的（看说明的字面），算没有附；当月多数都是这样的，列为没有比对。"
+        "手续费超过 1000 元的，照样算。"
         "白条、情况说明、送货单也算没有附。村里多数说明写着发票或收据的，其余的（如收条）列为没有比对。"
     )
     why = N_("平时都附票据的村，偏偏没有票据的那一笔，可能是凭白条入的账。")
@@ -356,7 +357,7 @@ class NoReceipt(RedFlag):
         return kind is not None and len(books.once(_billed_months)[kind[0]]) > 1
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
-        if entry.amount < self.least or entry.category in PAY or _needs_none(entry.summary):
+        if entry.amount < self.least or entry.category in PAY or _needs_none(entry):
             return False
         if _WAGES.search(entry.summary):
             return _is_to_supplier(books, entry)
@@ -371,9 +372,11 @@ class NoReceipt(RedFlag):
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
 
 
-def _needs_none(summary: str) -> bool:
+def _needs_none(entry: LedgerEntry) -> bool:
     """Return whether a summary speaks of money for which nobody writes a bill, and not of a purchase."""
-    if (word := _NEEDS_NONE.search(summary := _INCLUDED.sub("", summary))) is None:
+    is_fee = entry.amount <= _LARGEST_FEE and not _BUYING.match(entry.summary)
+    summary = entry.summary if is_fee else entry.summary.replace("手续费", "")
+    if (word := _NEEDS_NONE.search(summary)) is None:
         return False
     return not (_BUYING.fullmatch(summary, 0, word.start()) and _THING.match(summary, word.end()))
 

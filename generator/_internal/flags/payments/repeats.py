@@ -35,6 +35,7 @@ from generator._internal.flags.payments.likeness import (
     spelling_note,
     total_of,
 )
+from generator._internal.flags.payments.near_repeats import near_repeats
 from generator._internal.flags.payments.nearby import in_order
 from generator._internal.flags.payments.same_month import Repeat, repeats_for_a_year, repeats_of
 from generator._internal.flags.red_flag import RedFlag
@@ -145,6 +146,8 @@ class PaidAgain(RedFlag):
         "其中写着期次的、收款方不同的、整千元的（不知道收款方的，整百元的），列为没有比对。"
         "拆得更碎或凑得不正好的，查不出来。"
         "前一笔是已经还清的借款的，不算。"
+        "60 天内付给同一个收款方的两笔（1000 元以上，不是日常开支）相差不到百分之一的："
+        "在一周内或者摘要相近的也算，其余列为没有比对。"
         "金额不含第一笔。"
         "月份要带「月」字才认得。收款方是不是同一个，和同一天重复报销的规则一样看。"
         "至少四个月都有或者多于四笔的算按月一笔，其中同一个月多出一两笔的才问；小额慰问是指不超过 1000 元的。"
@@ -233,9 +236,7 @@ class PaidAgain(RedFlag):
         reason = _("有的支出和前一笔金额相同、收款方也相同，像是为同一年付的，无法核对。")
         yearly = (one for one in _yearly_repeats(books) if one.row not in told)
         yield from self.unproved(books, reason, [(one.row, one.amount) for one in yearly])
-        reason = _("有的支出和一周内的另一笔金额相同、又不是整百的数，摘要却不一样，无法核对。")
-        twins = (one for one in _close_twins(books) if one.row not in told)
-        yield from self.unproved(books, reason, [(one.row, one.amount) for one in twins])
+        yield from near_repeats(self, books, books.once(equal_payments), told)
         yield from self._of_same_month(books, repeats)
         yield from self._in_parts(books, asked)
 
@@ -300,14 +301,6 @@ class PaidAgain(RedFlag):
                 unsure[later.row] = amount
         reason = _("有的支出写的月份以前付过，可能是补差、分次付或者付给另一个人，无法核对。")
         yield from self.unproved(books, reason, list(unsure.items()))
-
-
-def _close_twins(books: Books) -> Iterator[LedgerEntry]:
-    """Yield the second of the only two payments of an odd sum, if within a week and in unlike words."""
-    for earlier, later in (equal for equal in books.once(equal_payments) if len(equal) == 2):
-        is_odd = earlier.amount == later.amount >= _LEAST_STRIKING and later.amount % 100
-        if is_odd and (later.day - earlier.day).days <= 7 and not are_alike(earlier.summary, later.summary):
-            yield later
 
 
 def _yearly_repeats(books: Books) -> Iterator[LedgerEntry]:

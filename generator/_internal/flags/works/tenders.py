@@ -31,7 +31,10 @@ WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
 _VOID = affirmed("废标|作废|无效|不合格|取消[^，,；;。]*资格")
-_OUTBID = lazy_regex(r"^\W*(?:无|未中[选标]|落选)?$|[高低贵]|[评得]分|排名|第[二三四]|工期")
+_OUTBID = lazy_regex(
+    r"(?:[\W\d]|未?中[选标]人?|落选|合格|有效|[报出总]?价格?|[最较偏过太略次]?[高低贵长]于?|者得|不是|非"
+    "|综合|[评得总]?分|排名|第[二三四五]?名?|工期|单位|元|^无$)*+"
+)
 _SHORTLY = timedelta(120)
 _TOWN = lazy_regex(r"^(?:.{2,3}?[省市县区镇乡])+")
 
@@ -90,7 +93,7 @@ class SoleValidOffer(RedFlag):
 def _is_rival(tender: Row, offer: Row) -> bool:
     bidder, winner = offer.text("单位"), tender.text("中选单位")
     is_part = plain(bidder).startswith(plain(winner)) or plain(winner).startswith(plain(bidder))
-    return bool(offer.number("报价") and _OUTBID.search(offer.text("原因"))) and not (
+    return bool(offer.number("报价") and _OUTBID.fullmatch(offer.text("原因"))) and not (
         is_part or same_party(bidder, winner)
     )
 

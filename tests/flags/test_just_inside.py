@@ -1,0 +1,89 @@
+"""What keeps just inside one line is still asked about."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.flags.land.cheap_leases import LongCheapLease
+from generator._internal.flags.lists.votes import VotesOutOfSight
+from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.officers.taken_money import HandlerApproves
+from generator._internal.flags.payments.repeats import PaidAgain
+from tests.support.counties import ROOT
+from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.entries import booked, said
+from tests.support.flags.money_tables import project
+from tests.support.flags.officers import parties, roster
+from tests.support.flags.registers import meeting, table
+
+
+@pytest.mark.parametrize(("end", "rent", "count"), [(2044, 2328, 1), (2044, 30_000, 0), (2030, 2328, 0)])
+def test_a_token_rent_is_asked_about_from_half_the_term(tmp_path, end, rent, count):
+    row = {
+        "标的": "后山林地",
+        "承包方": "孔某",
+        "开始日": "2026-01-01",
+        "到期日": f"{end}-12-31",
+        "年租金": rent,
+    }
+    files = table("contracts/2026", row, 数量=1164, 计量单位="亩") | meeting(
+        "2025-01-05", "防火", "同意值班。"
+    )
+
+    assert len(raised(LongCheapLease(), books_of(tmp_path, files | ledger()))) == count
+
+
+@pytest.mark.parametrize(
+    ("second", "expected"),
+    [
+        ("2026-04-05,抽水机检修,维修养护,,2360,永兴五金店", ["flag 2360"]),
+        ("2026-05-20,水泵检修,维修养护,,2358,永兴五金店", ["flag 2358"]),
+        ("2026-05-20,购电线,维修养护,,2358,永兴五金店", ["note 2358"]),
+        ("2026-04-05,抽水机检修,维修养护,,2100,永兴五金店", []),
+        ("2026-04-05,抽水机检修,维修养护,,2360,顺达机电", []),
+    ],
+)
+def test_nearly_the_same_sum_to_one_payee_is_a_repeat_too(tmp_path, second, expected):
+    assert (
+        said(PaidAgain(), booked(tmp_path, {}, "2026-04-05,修水泵,维修养护,,2365,永兴五金店", second))
+        == expected
+    )
+
+
+def test_an_approver_who_signs_with_the_handlers_given_name_is_the_handler(tmp_path):
+    named = parties("2026-04-05,修水泵,2365,,赵德明,德明")
+    files = ledger("2026-04-05,修水泵,维修养护,,2365") | roster("村民委员会,主任,赵德明,2021-04-18")
+
+    assert said(HandlerApproves(), books_of(tmp_path, files, private=named)) == ["flag 2365"]
+
+
+def test_a_crew_that_bears_an_officers_given_name_is_noted(tmp_path):
+    files = {"projects/2026.csv": project(0, 28_400, 施工单位="青松施工队")} | roster()
+
+    assert said(OfficerBuilder(), books_of(tmp_path, files, private={})) == ["note 28400"]
+
+
+def test_chained_leases_at_a_token_rent_raise_one_flag(tmp_path):
+    terms = ({"开始日": f"{year}-01-01", "到期日": f"{year + 14}-12-31"} for year in (2026, 2041))
+    usual = {
+        "标的": "后山林地",
+        "承包方": "孔某",
+        "签订日": "2026-01-01",
+        "数量": 500,
+        "计量单位": "亩",
+        "年租金": 900,
+    }
+    files = table("contracts/2026", *terms, **usual) | meeting("2025-01-05", "防火", "同意值班。")
+
+    assert len(raised(LongCheapLease(), books_of(tmp_path, files | ledger()))) == 1
+
+
+def test_two_shares_of_votes_just_below_their_lines_are_added_up(tmp_path):
+    name = "election/2026-04-18.yaml"
+    text = (ROOT / "content/qingxi/qingshi" / name).read_text("utf-8").replace('受托人数: "19", ', "")
+    text = text.replace('"408", 投票站: "262", 流动票箱: "32"', '"305", 投票站: "262", 流动票箱: "135"')
+    text = text.replace('"35", 本人投票: "667"', '"170", 本人投票: "532"')
+
+    [flag] = VotesOutOfSight().find(books_of(tmp_path, {name: text}))
+
+    assert "135 人用流动票箱，170 人委托别人" in flag.message
