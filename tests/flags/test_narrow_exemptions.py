@@ -6,8 +6,10 @@ import pytest
 
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.lists.areas import CollectiveFieldArea
 from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.payments.repeats import PaidAgain
@@ -103,3 +105,39 @@ def test_a_rare_sum_that_is_paid_twice_within_a_week_is_noted_whatever_its_words
     entries = "2026-04-05,购水泵,维修养护,,2860,永兴五金店", "2026-04-05,抽水机一台,其他支出,,2860,王某"
 
     assert said(PaidAgain(), booked(tmp_path, {}, *entries)) == ["note 2860"]
+
+
+def test_a_service_that_comes_with_a_purchase_makes_it_no_running_cost(tmp_path):
+    entries = (
+        "2026-04-05,护栏材料及清运,维修养护,,9600,永兴建材",
+        "2026-04-07,护栏安装及清运,维修养护,,9450,永兴建材",
+    )
+
+    assert said(SplitSpending(), booked(tmp_path, {}, *entries)) == ["flag 19050"]
+
+
+@pytest.mark.parametrize(
+    ("summary", "payee", "count"),
+    [
+        ("迎检后勤保障", "聚贤山庄", 1),
+        ("镇领导检查 土鸡、鱼", "", 1),
+        ("鱼塘验收测量", "", 0),
+        ("购树苗", "聚贤山庄", 0),
+    ],
+)
+def test_food_and_country_inns_are_hospitality_where_there_are_visitors(tmp_path, summary, payee, count):
+    assert (
+        len(raised(Hospitality(), booked(tmp_path, {}, f"2026-08-05,{summary},其他支出,,918,{payee}")))
+        == count
+    )
+
+
+def test_larger_households_do_not_hide_an_area_that_is_nearly_the_collectives(tmp_path):
+    areas = (2, 2, 3, 3, 3, 4, 4, "8.60", 10, 11, 12)
+    lists = subsidies(
+        "2026Q3--farmland",
+        *(f"一组,向{name},{one}" for name, one in zip("子丑寅卯辰巳午未申酉戌", areas, strict=True)),
+    )
+    land = table("resources/2026", {"名称": "河滩机动地", "种类": "耕地", "面积": "8.63"})
+
+    assert said(CollectiveFieldArea(), books_of(tmp_path, land, private=lists)) == ["note 946"]

@@ -38,7 +38,7 @@ def with_officer_as_party(flag: Flag, books: Books) -> Flag:
             books, f"{entry.summary}，{entry.remark}", None
         )
 
-    said = _("和村干部同名的是不公开的目录里给{rows}记的对方，公开的账上看不到。")
+    said = _("就{rows}来说，和村干部同名的是不公开的目录里记的对方，公开的账上看不到。")
     return _with(flag, said, list(filter(is_only_party, flagged_entries(flag, books))))
 
 

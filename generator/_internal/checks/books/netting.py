@@ -27,9 +27,11 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 DEPOSIT = affirmed("押金|保证金")
 _CORRECTS = accomplished("冲[销减回正账]|红[字冲]|更正")
-# These begin other words too, as in 冲洗 and 冲水厕所, so they count only before an income's own words.
+# These begin other words too, as in 冲洗 and 冲水厕所, so they count only before an entry's own words.
 _BARE_VERB = lazy_regex(r"(?:^(?:调账\W?)?冲|^调[减出]|^[核扣]减)(?![销减回正账])")
 _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[错误多重][记账]|记[错重]|重复")
+# These speak of the books themselves, whatever the sign of the amount.
+_ADJUSTS = lazy_regex("调[账帐]|账务调整|作废|[错误多]记|错[账帐]|记[错重]")
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
 REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
 _LAND_MONEY = lazy_regex("(?:[征占]地|土地(?=补)|青苗|安置|附着物)(?:补[偿助][款费金]?|[款费金])")
@@ -45,7 +47,7 @@ SETTLES = accomplished("报[销账]|[结剩]余|余款")
 LENT = lazy_regex("[借贷垫]|预[支领]|暂[付支领]|先[支领]|备用金|周转|[预先][付拨].*(?:经费|差旅|考察)")
 _RETURNED = accomplished("[还退]|收回")
 _NO_SUBJECT = lazy_regex(
-    "红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|调[整账减]|[多错误][记付收发账交缴]|记[账错重]|重复|支付|金额|凭证"
+    "红[字冲]|冲[销减回正账]?|退[回还票货]?|[收追]回|更正|作废|调[整账减]|[多错误][记付收发账交缴]|记[账错重]|重[复记]|支[付出]|金额|凭证"
 )
 # 返还 is also said of money that is passed on to groups and households.
 _PAID_BACK = lazy_regex("^(?:支?付)?返[还回](?!.*(?:[农各到]户|村民|[各到小]组|补[偿助贴]|分[成红]))")
@@ -74,10 +76,10 @@ def net_entries(entries: Sequence[LedgerEntry], keys: _Keys, payee: Callable[[Le
     taken off too, and stays, since money moved. Any other negative entry is one of the other side.
     """
     undoing = {entry: undo for entry in entries if (undo := _as_undoing(entry))}
+    unsure = [entry for entry in entries if _ADJUSTS.search(entry.summary) and entry not in undoing]
     if not undoing:
-        return Netting(entries, ())
+        return Netting(entries, unsure)
     found: list[LedgerEntry] = []
-    unsure = []
     # A reversal may stand before its entry of the same day.
     for entry in sorted(entries, key=lambda entry: (entry.day, entry in undoing, entry.amount < 0)):
         is_taken = False
@@ -115,8 +117,8 @@ def _as_undoing(entry: LedgerEntry) -> LedgerEntry | None:
 
 
 def _bare_verb(entry: LedgerEntry) -> str:
-    """Return the 冲 or 调减 with which an expense begins, if nothing else says that it takes money back."""
-    match = None if entry.is_income or entry.amount < 0 else _BARE_VERB.match(entry.summary)
+    """Return the 冲 or 调减 with which an entry begins, if nothing else says that it takes money back."""
+    match = None if entry.amount < 0 else _BARE_VERB.match(entry.summary)
     return match[0] if match and not _says_undone(entry.summary) else ""
 
 
@@ -124,13 +126,14 @@ def _only_repeats(words: str, verb: str, summary: str) -> bool:
     """Return whether ``words`` only repeat ``summary`` after a ``verb`` that is no part of it."""
     rest = words.removeprefix(plain(verb))
     subject = subject_of(_NO_SUBJECT.sub("", rest).replace("收入", ""))
-    return set(subject) <= set(summary) and verb[-1] not in summary and not LENT.search(summary)
+    is_loan = LENT.search(summary) and not _RETURNED.search(summary)
+    return set(subject) <= set(summary) and verb[-1] not in summary and not is_loan
 
 
 def _is_correction(undo: LedgerEntry) -> bool:
     """Return whether ``undo`` must have an earlier entry, and cannot be money that moved by itself."""
     has_voucher = bool(reference_in(f"{undo.summary}/{undo.remark}", undo.day).vouchers)
-    return has_voucher or (undo.amount < 0 and bool(_MISTAKE.search(undo.summary)))
+    return has_voucher or bool((_MISTAKE if undo.amount < 0 else _ADJUSTS).search(undo.summary))
 
 
 @lru_cache(maxsize=8_192)

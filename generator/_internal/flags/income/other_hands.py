@@ -17,7 +17,7 @@ from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OTHER_HANDS = lazy_regex(
-    "暂存|寄存|代为?(?:[管领收存]|保管)|[个私]人(?:银行)?(?:账[户号]|卡|存折|微信|支付宝)"
+    "暂存|寄存|代为?(?:[管领收存]|保管)|[个私]人(?:银行)?(?:账[户号]|卡|存折|微信|支付宝)|[未没]有?到[账帐]"
 )
 
 
@@ -42,7 +42,9 @@ def names_other_hands(entry: LedgerEntry) -> bool:
 def in_other_hands(red_flag: RedFlag, books: Books, entries: Iterable[LedgerEntry]) -> Iterator[NotCompared]:
     """Yield a note on those of the counted ``entries`` whose words say that another has the money."""
     rows = [(one.row, one.amount) for one in entries if names_other_hands(one)]
-    reason = _("有的钱算作了表里的，账上却写着暂存、代管、代领或个人账户这类字，不知道到了该得的一方没有。")
+    reason = _(
+        "有的钱算作了表里的，账上却写着暂存、代管、代领、未到账或个人账户这类字，不知道到了该得的一方没有。"
+    )
     yield from red_flag.unproved(books, reason, rows)
 
 

@@ -13,7 +13,9 @@ from generator._internal.checks.books.wording import names_matter, pairs_of, sha
 from generator._internal.flags.land.leases import Lease
 from generator._internal.system.lazy_regex import lazy_regex
 
-_LET = accomplished("(?<![可招退原曾出承发外])(?:[发承外]包|包给|[出承]?租|流转)")
+_LET = accomplished(
+    "(?<![可招退原曾出承发外])(?:[发承外]包|包给|[出承]?租|流转|(?:委托|交给|交由)[^，]{1,8}(?:经营|耕种|种植|养殖))"
+)
 _PAID_FOR = accomplished(r"口头|[年月季].{0,4}[交缴给付].{0,6}\d元")
 # Work on land or in a house tells of a tenant only where the register calls it idle.
 _USED = accomplished("(?:由|给)[^，]{1,8}[种养用住开]|在[种养用住]|耕种|种着|[占借使]用")

@@ -79,7 +79,8 @@ class CollectiveFieldArea(_AreaFlag):
         "水面和建设用地不比；耕地的补贴不和林地比。"
         "特别大的面积，相差 0.05 亩以内也算。只比每种补贴最近一年按亩写了数量的行，"
         "一户有几行的取最大的一行。承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
-        "「特别大」是指超过九成农户的面积的 1.2 倍（最大的三户不算在这九成里），其余是常见范围。"
+        "「特别大」是指超过从小到大排在九成处的那一户（至多取第四大的）的 1.2 倍，其余是常见范围。"
+        "常见范围里超过中位数的 1.5 倍、和一块耕地相差 0.05 亩以内的，列为没有比对。"
     )
     why = N_("把集体的地报在个人名下，补贴就进了个人的账户。")
     innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，列为没有比对。")
@@ -365,6 +366,10 @@ def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row, str]]:
                 "farmland",
             ):
                 same.setdefault(area, []).append(entry)
+            elif area * 2 > year.usual * 3:
+                near = (row for one, row in fields.items() if abs(one - area) <= _NEAR)
+                if field := next((row for row in near if row.text("种类") == "耕地"), None):
+                    found.append((year, entry, field, N_("一户的面积和集体的一块耕地差不多，可能是碰巧。")))
         for area, entries in same.items():
             for one in entries if area > unusual or fields[area].text("种类") == "耕地" else ():
                 excuse = _RENTED if _rents(books, one, area) else ""

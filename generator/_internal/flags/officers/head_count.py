@@ -32,7 +32,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _LEADERS = lazy_regex("(?:[村居]民)?小?组?组长|组干部")
 _SUPERVISORS = lazy_regex("监督委员会(?:副?主任|成员|委员)?|监委会?(?:副?主任|成员|委员)?")
-_COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委")
+_COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委|支书|村长|[正副]职|班子")
 _FORMER = affirmed("离任|原(?:任|村干部|两委)|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
 _HIRED = affirmed("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
 _DUTIES = lazy_regex("(?:[分主协兼代][管办]|负责|兼(?![^,()]*(?:组长|监)))[^,()]*")

@@ -44,6 +44,7 @@ POST = lazy_regex(
     "(?<![老任休])干部|两委|三职|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
+_COMES_WITH = lazy_regex(r"(?:[料款材]费?[及和、加]|含)\w{0,4}$")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 # A service is what is bought only where no thing follows it: 清运费, not 清运车.
 SERVICE = (
@@ -73,7 +74,9 @@ def marked_apart(first: str, second: str) -> set[str]:
 
 def is_running_cost(entry: LedgerEntry) -> bool:
     """Return whether the summary names something that is paid again and again, and nothing bought."""
-    return bool(_RUNNING.search(entry.summary)) and not _BOUGHT.search(entry.summary)
+    if not (word := _RUNNING.search(entry.summary)) or _BOUGHT.search(entry.summary):
+        return False
+    return not _COMES_WITH.search(entry.summary, 0, word.start())
 
 
 def is_routine(entry: LedgerEntry) -> bool:

@@ -59,6 +59,7 @@ _VISITORS = lazy_regex(
 # Food and drink that are hospitality only where there are visitors.
 _PROVISIONS = lazy_regex(
     "生活(?:费|开支)|[买购]土?[菜鸡鸭鱼肉](?![苗籽种饲药])|菜[款钱金]|食[材品]|水果|茶叶|饮料"
+    "|土[鸡鸭](?![苗养场舍])|[猪牛羊腊]肉|[山农]庄|后勤"
 )
 _HOSPITALITY = lazy_regex(
     f"(?P<treat>{_TREAT})|(?P<inn>招待所)|(?P<guests>{_GUESTS})|{_MEAL}|(?P<tab>{_TAB})"
