@@ -6,9 +6,10 @@ import pytest
 
 from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.lists.votes import VotesOutOfSight
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.officers.taken_money import HandlerApproves
+from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
 from generator._internal.flags.payments.repeats import PaidAgain
+from generator._internal.flags.works.split_works import SplitWorks
 from tests.support.counties import ROOT
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
@@ -87,3 +88,36 @@ def test_two_shares_of_votes_just_below_their_lines_are_added_up(tmp_path):
     [flag] = VotesOutOfSight().find(books_of(tmp_path, {name: text}))
 
     assert "135 人用流动票箱，170 人委托别人" in flag.message
+
+
+@pytest.mark.parametrize(("name", "expected"), [("大湾灌溉沟整治", ["note 134000"]), ("二组广场铺砖", [])])
+def test_one_builders_works_under_unlike_names_are_noted_unless_their_groups_differ(tmp_path, name, expected):
+    rows = {"项目": "五组水渠衬砌", "合同价": 68_000}, {"项目": name, "合同价": 66_000}
+    files = table("projects/2026", *rows, 施工单位="川水建筑队", 预算=70_000, 开工日="2026-05-10")
+
+    assert said(SplitWorks(), books_of(tmp_path, files)) == expected
+
+
+@pytest.mark.parametrize(("tenant", "count"), [("青松家庭农场", 1), ("丰收家庭农场", 0)])
+def test_an_officer_who_pays_the_rent_of_a_farm_of_his_given_name_is_asked_about(tmp_path, tenant, count):
+    row = {
+        "标的": "下坝鱼塘",
+        "承包方": tenant,
+        "签订日": "2026-01-05",
+        "年租金": 9000,
+        "本年应收": 9000,
+        "已收": 9000,
+    }
+    files = table("contracts/2026", row) | roster()
+    books = booked(tmp_path, files, "2026-03-05,收下坝鱼塘承包费（合同 2020-01）,发包收入,9000,,甲青松")
+
+    assert raised(OfficerTenant(), books) == ["contracts/2026:2 9000.00"] * count
+
+
+def test_a_new_loan_to_an_officer_who_still_owes_opens_the_flag_again(tmp_path):
+    loans = "2026-03-05,借支,其他支出,,20000,甲青松", "2026-12-05,借支,其他支出,,7100,甲青松"
+
+    [before], [after] = (OfficerDebtor().examine(booked(tmp_path, roster(), *loans[:n])) for n in (1, 2))
+
+    assert (before.id, before.amount) == (after.id, after.amount) and before.digest != after.digest
+    assert "7,100.00" in after.message

@@ -222,6 +222,7 @@ class OfficerTenant(RedFlag):
         "金额是年租金，没有写的用合同总额。"
         "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
         "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
+        "承包方的字号里有交租金的那位干部的名字的，也问。"
         "只在备注里写到村干部的（如转包），也列为没有比对；私下转包的查不出来。"
         "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "用亲属或不带姓名的字号承包的，查不出来。"
@@ -251,7 +252,7 @@ class OfficerTenant(RedFlag):
                 within.append((row, rent or Decimal(0)))
             if paid:
                 mention = mention_in(books, parties_of(books, paid[0]).payee, day, is_party=True)
-                if mention is None or not is_description(row.text("承包方")):
+                if mention is None or not _may_be_tenant(mention, row.text("承包方")):
                     handed_in += [(row, rent), *((entry.row, None) for entry in paid)]
                     continue
             if mention is None or is_voted(books, mention, row.text("标的"), day, row, rent):
@@ -262,7 +263,8 @@ class OfficerTenant(RedFlag):
                 reason = _("承包方和村干部同名，合同签在本届以前；上一届没有记录，不知道那时是否在任。")
                 yield from self.unproved(books, reason, [(row, rent)])
                 continue
-            message = mention.said_of(_("交租金的一方") if paid else _("承包方"))
+            message = title_of_rows([row]) + _("：")
+            message += mention.said_of(_("交租金的一方") if paid else _("承包方"))
             message += _("「关系」没有写明是村干部。")
             rows = [row, *(entry.row for entry in paid)]
             yield self.flag(rows, rent, message, day=day, is_likely=True, known_by=row)
@@ -271,6 +273,11 @@ class OfficerTenant(RedFlag):
         reason = _("有的合同的备注里有村干部的姓名或职务，看不出是不是转给了干部经营。")
         yield from self.unproved(books, reason, remarked)
         yield from within_names(self, books, within)
+
+
+def _may_be_tenant(payer: Mention, tenant: str) -> bool:
+    """Return whether a ``tenant`` is only described, or bears the given name of the officer who pays."""
+    return is_description(tenant) or bool(payer.person and payer.person[-2:] in tenant)
 
 
 def _officers_paying(books: Books) -> dict[tuple[str, str], list[LedgerEntry]]:

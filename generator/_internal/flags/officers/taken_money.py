@@ -81,7 +81,8 @@ class OfficerDebtor(RedFlag):
         """Yield one flag for each officer; the ledger and the tables of debts may tell of the same money."""
         found: dict[str, list[_Debt]] = {}
         within: list[tuple[Row, Decimal]] = []
-        for debt in (*self._advances(books, within), *self._debts(books, within)):
+        recent: list[_Debt] = []
+        for debt in (*self._advances(books, within, recent), *self._debts(books, within)):
             found.setdefault(debt[0].person, []).append(debt)
         advances = {one.entry.row: one for one in books.once(advances_of)} if found else {}
         for debts in found.values():
@@ -101,10 +102,17 @@ class OfficerDebtor(RedFlag):
                     for _mention, row, amount in debts
                 )
                 message += said_of_like_entries(books, sought, books.once(counted_returns) if own else ())
+                if more := {row: left for one, row, left in recent if one.person == debts[0][0].person}:
+                    said = _("{rows}另有 {amount} 元没有结清，还看不出过没过期，没有算在内。")
+                    message += said.format(
+                        rows=title_of_rows(list(more)), amount=money(sum(more.values(), Decimal(0)))
+                    )
+                    rows += more
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
         yield from within_names(self, books, within, self.least)
 
-    def _advances(self, books: Books, within: list[tuple[Row, Decimal]]) -> list[_Debt]:
+    def _advances(self, books: Books, within: list[tuple[Row, Decimal]], recent: list[_Debt]) -> list[_Debt]:
+        """Return officers' advances; the small ones that need not be overdue yet go into ``recent``."""
         counted: dict[tuple[int, str], Decimal] = {}
         found: dict[Row, _Debt] = {}
         for advance in books.once(advances_of):
@@ -114,11 +122,12 @@ class OfficerDebtor(RedFlag):
             left = min(entry.amount, joint)
             if not left and advance.last <= due:
                 continue
-            if entry.booked < self.large and (books.as_of < due or not books.covers(advance.since, due)):
-                continue
             parties = parties_of(books, entry)
             text = f"{entry.summary}，{entry.remark}，{parties.payee or _standing_in(books, entry)}"
             mention = mention_in(books, text, entry.day)
+            if entry.booked < self.large and (books.as_of < due or not books.covers(advance.since, due)):
+                recent += [(mention, entry.row, advance.left)] if mention and advance.left else []
+                continue
             amount = left or entry.booked
             if not mention and may_name_officer(books, parties.payee, entry.day):
                 within.append((entry.row, amount))

@@ -53,6 +53,7 @@ class SplitWorks(RedFlag):
         "名称只差一标段、东段、二期这类字的，施工单位不同也问；"
         "施工单位看不出是同一家、组别相同、名称有一半以上相同的（某条路的路基和路面），列为没有比对；"
         "名称也不像的，看不出是同一项。"
+        "同一单位做的，名称不像、又没有写着不同组别的，列为没有比对。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -142,6 +143,10 @@ class SplitWorks(RedFlag):
             is_shared = len({firms[one.builder] for one in job}) > 1
             if is_shared and self._line(job, county_line) and not seen.issuperset(job):
                 yield from self.unproved(books, reason, [(one.row, _price(one)) for one in job])
+        reason = _("同一单位时间相近的几项工程合起来超过招标线；名称不像，看不出是不是在同一地点。")
+        for job in (job for own in builders.values() for job in self._jobs(own, _may_be_in_one_place)):
+            if self._line(job, county_line) and not seen.issuperset(job):
+                yield from self.unproved(books, reason, [(one.row, _price(one)) for one in job])
 
     def _large_untendered(self, books: Books) -> Iterator[NotCompared]:
         """Yield a note on the projects that pass the default line alone, which no check then sees."""
@@ -211,6 +216,10 @@ def _are_in_one_place(first: str, second: str) -> bool:
     if places_of(first) & places_of(second) or subject_of(first) == subject_of(second):
         return True
     return are_alike(_ANY_WORK.sub("", first), _ANY_WORK.sub("", second))
+
+
+def _may_be_in_one_place(first: str, second: str) -> bool:
+    return not are_apart(first, second)
 
 
 def _are_one_work(first: str, second: str) -> bool:
