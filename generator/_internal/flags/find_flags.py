@@ -27,7 +27,7 @@ from generator._internal.flags.meetings.undecided import (
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
-from generator._internal.flags.missing_names import missing_names
+from generator._internal.flags.missing_inputs import missing_inputs
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payee_notes import (
@@ -173,7 +173,7 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
             unseen_items = (one for one in items_read(red_flag) if one in held_back) if held_back else ()
             found += (NotCompared(name, slug, _why_missing(one, books)) for one in unseen_items)
             found += (NotCompared(name, slug, overdue[one]) for one in items if one in overdue)
-            found += (NotCompared(name, slug, reason) for reason in missing_names(red_flag, books))
+            found += (NotCompared(name, slug, reason) for reason in missing_inputs(red_flag, books))
             if LEDGER in items:
                 found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))
         if len(failures) > broken:

@@ -311,10 +311,11 @@ class FlagLog:
         unfit: Sequence[str] = (),
     ) -> list[GoneFlag]:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
-        raised = {flag.id: flag.name for flag in flags}
+        raised = {flag.id: (flag.name, *flag.joined) for flag in flags}
         unasked: dict[str, list[str]] = {}
         for name in (one for one in raised if one not in self.steps):
-            unasked.setdefault(raised[name], []).append(name)
+            for rule in raised[name]:
+                unasked.setdefault(rule, []).append(name)
         gone = [
             GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), "".join(unfit))
             for name, steps in self.steps.items()

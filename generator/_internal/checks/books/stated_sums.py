@@ -322,7 +322,8 @@ def may_come_later(books: Books, stated: StatedSum, booked: Decimal) -> bool:
     if (begun := row.day("开始日")) is not None:
         days.append(date(until.year, begun.month, min(begun.day, 28)))
     # Rent paid in parts, of which all that were due are there.
-    is_up_to_date = booked > 0 and 12 * booked >= last.month * (row.number("年租金") or 12 * booked + 1)
+    rent = row.number("年租金") or ZERO
+    is_up_to_date = stated.amount < 2 * rent and booked > 0 and 12 * booked >= last.month * rent
     return is_up_to_date or any(day and last - timedelta(10) < day <= until for day in days)
 
 

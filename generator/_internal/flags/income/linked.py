@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
+from generator._internal.checks.books.linking.entry_fit import is_of_kind
 from generator._internal.checks.books.linking.linker import links_of
 from generator._internal.checks.books.linking.links import Link, together
 from generator._internal.checks.books.linking.other_times import may_be_of_other_time
 from generator._internal.checks.books.other_money import years_in
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
-from generator._internal.checks.books.stated_sums import READERS, RENT, StatedSum
+from generator._internal.checks.books.stated_sums import READERS, RENT, Kind, StatedSum
 from generator._internal.checks.books.village_books import Books
 from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.red_flag import title_of_rows
@@ -34,6 +35,21 @@ def joint_links(books: Books) -> Sequence[Link]:
 def linked_entries(books: Books) -> set[LedgerEntry]:
     """Return the entries that some row accounts for; ask through ``books.once``."""
     return {entry for link in books.once(all_links) for entry in link.all_entries}
+
+
+def is_keyed_throughout(books: Books, link: Link) -> bool:
+    """Return whether all the ledger's money of a link's kind cites a key, so that none can be its own."""
+    known, stated = books.once(_keyed_kinds), link.stated
+    if link.has_keys and (stated.kind, stated.is_income) not in known:
+        own = (
+            e for e in (books.incomes if stated.is_income else books.payments) if is_of_kind(stated.kind, e)
+        )
+        known[stated.kind, stated.is_income] = all(books.citations(e.summary + e.remark) for e in own)
+    return link.has_keys and known[stated.kind, stated.is_income]
+
+
+def _keyed_kinds(_books: Books) -> dict[tuple[Kind, bool], bool]:
+    return {}
 
 
 def counted_twice(books: Books) -> Iterator[tuple[list[Row], Decimal]]:

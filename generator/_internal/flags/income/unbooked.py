@@ -32,6 +32,7 @@ from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import (
     all_links,
     counted_twice,
+    is_keyed_throughout,
     joint_links,
     likely_note,
     other_times_note,
@@ -288,7 +289,7 @@ class Unbooked(RedFlag):
             message += said_of_like_entries(books, [sought], (e.row for e in (*entries, *link.elsewhere)))
         # An entry that was given back in full is no longer among the link's.
         is_cited = any(stated.key in books.citations(one.summary + one.remark) for one in entries)
-        lacks_keys = bool(link.likely or rivals) or not (link.has_keys or is_cited)
+        lacks_keys = bool(link.likely or rivals) or not (is_cited or is_keyed_throughout(books, link))
         moved = next(filter(None, map(stated.row.day, _DAYS)), None)
         return self.flag(
             [

@@ -35,7 +35,7 @@ _SUPERVISORS = lazy_regex("监督委员会(?:副?主任|成员|委员)?|监委�
 _COMMITTEES = lazy_regex("干部|两委|书记|主任|委员|支委|支书|村长|[正副]职|班子")
 _FORMER = affirmed("离任|原(?:任|村干部|两委)|退休|卸任|离职|老干部|驻村|第一书记|挂职|选举|误工|保险")
 _HIRED = affirmed("聘|后备|文书|会计|报账员|专干|网格员|妇联|妇女|团支|民兵")
-_DUTIES = lazy_regex("(?:[分主协兼代][管办]|负责|兼(?![^,()]*(?:组长|监)))[^,()]*")
+_IN_CHARGE_OF = lazy_regex("(?:[分主协兼代][管办]|负责|兼(?![^,()]*(?:组长|监)))[^,()]*")
 _PAY = lazy_regex("报酬|工资|补贴|绩效")
 _BONUS = lazy_regex("绩效|奖|通讯|交通|考核")
 _ARREARS = affirmed("差额|补差|补足|追补|调[增整标资]|提标")
@@ -241,7 +241,7 @@ def _said_of(books: Books, paid: _Paid, serving: Sequence[Officer]) -> str:
 @lru_cache(maxsize=1_024)
 def _groups_in(text: str) -> _Groups:
     """Return the groups of officers that a post or a summary means; none if it means others too."""
-    text = _DUTIES.sub("", text)
+    text = _IN_CHARGE_OF.sub("", text)
     if _FORMER.search(text) or _HIRED.search(re.sub("兼[^、和及,()]*|\\(.*\\)", "", text)):
         return ()
     rest = _LEADERS.sub("", _SUPERVISORS.sub("", text))

@@ -16,6 +16,7 @@ from generator._internal.checks.books.phrases.named_months import (
 )
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import StatedSum
+from generator._internal.checks.books.wording import in_figures, plain
 from generator._internal.system.lazy_regex import lazy_regex
 
 # The other kinds are debts and prices, which belong to no year.
@@ -28,6 +29,10 @@ _SHORT_FIGURE = lazy_regex(rf"{NO_CODE}(?<![月至到~—、])(\d\d)(?=\.\d\d?[-
 _DAY = r"(?:年(?:\d\d?月(?:\d\d?日)?)?|(?:[-./]\d\d?){1,2})?"
 _SIGNED = lazy_regex(rf"20\d\d{_DAY}(?:签|合同|发包)")
 _TERM = lazy_regex(rf"(20\d\d){_DAY}[-—~至到](20\d\d){_DAY}")
+_CONTRACT_YEAR = lazy_regex(r"第(\d\d?|[一二三四五六七八九十]+)个?(?:合同|承包|租赁?)?年|[首头]一?年")
+_SOME_YEARS = lazy_regex(
+    r"(?:最后|末)一?年|(?<![第\d〇○零一二三四五六七八九十])(?:[2-9两二三四五六七八九多]|[二三]?十五?|1[05])年的?[租承]"
+)
 # A figure further from the day of writing is hardly a year: of four digits, and of two.
 _NEAR, _NEAR_SHORT = 10, 2
 
@@ -41,9 +46,20 @@ def may_be_of_other_time(stated: StatedSum, entry: LedgerEntry) -> bool:
     term = (row.day("开始日") or date.min).year, (row.day("到期日") or date.min).year
     return any(
         hints_at_other_time(part, named or {row.resource.period.start.year}, term=term)
+        or (
+            stated.kind is kinds.RENT
+            and _counts_other_years(part, row.resource.period.start.year - term[0] + 1)
+        )
         for part in own_parts(stated, entry)
         if most_by_year(stated, part)
     )
+
+
+def _counts_other_years(entry: LedgerEntry, current: int) -> bool:
+    """Return whether ``entry`` is for several years of a contract, or for any but the ``current`` one."""
+    text = plain(f"{entry.summary};{entry.remark}")
+    ordinals = {in_figures(number or "1") for number in _CONTRACT_YEAR.findall(text)}
+    return bool(ordinals - {str(current)} or _SOME_YEARS.search(text))
 
 
 def hints_at_other_time(entry: LedgerEntry, own: Set[int], *, term: tuple[int, int] = (0, 0)) -> bool:

@@ -1,8 +1,9 @@
-"""A rule that compares names says where the records have none."""
+"""A rule that compares names or invoices says where the records have none."""
 
 from __future__ import annotations
 
 from generator._internal.flags.find_flags import village_flags
+from generator._internal.flags.registry import RED_FLAGS
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties, roster
 
@@ -33,3 +34,9 @@ def test_a_payment_without_payee_or_approver_is_named(tmp_path):
 def test_a_ledger_is_told_of_missing_payees_only_if_some_are_missing(tmp_path):
     assert "split-spending" in noted(tmp_path / "a", PAID, "没有记下收款方")
     assert not noted(tmp_path / "b", PAID, "没有记下", SEPTEMBER, OCTOBER)
+
+
+def test_every_rule_on_invoices_says_that_none_was_read(tmp_path):
+    assert noted(tmp_path, PAID, "读得出的发票").keys() == {
+        one.name for one in RED_FLAGS if "invoice" in one.name
+    }

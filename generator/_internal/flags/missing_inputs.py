@@ -1,4 +1,4 @@
-"""Says which of the names that a red flag compares the records lack."""
+"""Says which of the names and invoices that a red flag compares the records lack."""
 
 from __future__ import annotations
 
@@ -9,7 +9,15 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.flags.evidence.invoices import InvoiceOtherSeller
+from generator._internal.flags.evidence.invoices import (
+    InvoiceInDoubt,
+    InvoiceLate,
+    InvoiceOtherBuyer,
+    InvoiceOtherSeller,
+    InvoiceOverused,
+    InvoiceShort,
+    read_invoices,
+)
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
@@ -30,10 +38,18 @@ _ON_PAYEES = {
     PaidToOther,
     InvoiceOtherSeller,
 }
+_ON_INVOICES = {
+    InvoiceOverused,
+    InvoiceShort,
+    InvoiceOtherBuyer,
+    InvoiceOtherSeller,
+    InvoiceLate,
+    InvoiceInDoubt,
+}
 
 
-def missing_names(red_flag: RedFlag, books: Books) -> Iterator[str]:
-    """Yield a sentence for each kind of name that ``red_flag`` lacks: officers, payees, approvers."""
+def missing_inputs(red_flag: RedFlag, books: Books) -> Iterator[str]:
+    """Yield a sentence for each thing that ``red_flag`` lacks: officers, payees, approvers, invoices."""
     kind = type(red_flag)
     if (
         kind in _ON_OFFICERS
@@ -45,6 +61,15 @@ def missing_names(red_flag: RedFlag, books: Books) -> Iterator[str]:
         yield from books.once(_without_payee)
     if kind is HandlerApproves:
         yield from _without_approver(books)
+    if kind in _ON_INVOICES:
+        yield from books.once(_without_invoice)
+
+
+def _without_invoice(books: Books) -> list[str]:
+    if not (known := books.once(read_invoices)):
+        return [_("账上没有附读得出的发票，没有比对")] if books.payments else []
+    lacking = [e for e in books.payments if not any(one.sha256 in known for one in e.row.receipts)]
+    return _said_of(lacking, _("{count} 笔支出（共 {amount} 元）没有附读得出的发票，没有比对：{rows}。"))
 
 
 def _without_payee(books: Books) -> list[str]:
