@@ -344,3 +344,13 @@ def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: 
 
     assert "现在不再出现" in line and "2026-09.parties.csv 里有对不上账的行" in line
     assert not any(cause in line for cause in ("有错或者还缺", "暂不公开", "编号写错"))
+
+
+def test_closing_a_flag_says_that_its_rows_changed_since_the_answer(root: Path):
+    correct(root, PAPER)
+    name = listed(root)[0]["id"]
+    written(root, LOG, f"编号,步骤,日期,内容,校验值\n{name},答复,2026-10-17,记重了,olddigests\n")
+
+    first, second = (said(root, "--close", name, "--by", "审计", "--text", "看过") for _turn in range(2))
+
+    assert "有关的行后来改过" in first and "有关的行后来改过" not in second

@@ -6,6 +6,7 @@ from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.registry import RED_FLAGS
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties, roster
+from tests.support.flags.registers import table
 
 PAID = ledger("2026-09-20,购水泥,维修养护,,830", "2026-10-18,购砂石,维修养护,,670")
 SEPTEMBER, OCTOBER = (
@@ -40,3 +41,22 @@ def test_every_rule_on_invoices_says_that_none_was_read(tmp_path):
     assert noted(tmp_path, PAID, "读得出的发票").keys() == {
         one.name for one in RED_FLAGS if "invoice" in one.name
     }
+
+
+def test_the_rules_on_unbooked_money_say_that_a_ledger_has_no_table_beside_it(tmp_path):
+    assert noted(tmp_path, PAID, "和账对照的表").keys() == {"income-not-booked", "fund-not-booked"}
+
+
+def test_rent_whose_payer_is_not_on_record_is_named(tmp_path):
+    files = ledger("2026-03-05,收堰塘承包费,发包收入,5600,") | table(
+        "contracts/2026", {"标的": "堰塘", "承包方": "某农户"}
+    )
+
+    assert noted(tmp_path, files, "没有记下交款人").keys() == {"officer-tenant"}
+
+
+def test_an_officer_in_a_second_column_of_payees_is_asked_about(tmp_path):
+    named = {"finance/2026-03.parties.csv": "日期,金额,收款单位,领款人\n2026-03-05,7210,顺达施工队,甲青松\n"}
+    books = books_of(tmp_path, ledger("2026-03-05,挡墙工程款,工程建设,,7210") | roster(), private=named)
+
+    assert "officer-builder" in {flag.name for flag in village_flags(books).flags}

@@ -209,8 +209,10 @@ class GoneFlag(NamedTuple):
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
         unfit = self.unfit and _("另外（不一定和它有关）：{said}").format(said=self.unfit)
-        said = _("同一条规则另有没问过的疑点（如 {ids}），可能就是它改过以后的样子。")
-        successors = said.format(ids=_("、").join(self.successors)) if self.successors else ""
+        said = _("同一条规则另有没问过的疑点（如 {ids}），不一定和它有关；它改过以后可能换了编号。")
+        successors = (
+            said.format(ids=_("、").join(self.successors)) if self.successors and not self.is_unsure else ""
+        )
         if known := self.standing + successors + unfit:
             return _("{said}。{standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state

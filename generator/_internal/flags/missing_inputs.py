@@ -1,4 +1,4 @@
-"""Says which of the names and invoices that a red flag compares the records lack."""
+"""Says which of the names, invoices and tables that a red flag compares the records lack."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.stated_sums import READERS, RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.evidence.invoices import (
@@ -19,6 +20,7 @@ from generator._internal.flags.evidence.invoices import (
     read_invoices,
 )
 from generator._internal.flags.income.other_payees import PaidToOther
+from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
 from generator._internal.flags.payments.amounts import SplitSpending
@@ -38,6 +40,7 @@ _ON_PAYEES = {
     PaidToOther,
     InvoiceOtherSeller,
 }
+_ON_ANY_TABLE = {IncomeNotBooked, FundNotBooked}
 _ON_INVOICES = {
     InvoiceOverused,
     InvoiceShort,
@@ -49,7 +52,7 @@ _ON_INVOICES = {
 
 
 def missing_inputs(red_flag: RedFlag, books: Books) -> Iterator[str]:
-    """Yield a sentence for each thing that ``red_flag`` lacks: officers, payees, approvers, invoices."""
+    """Yield a sentence for each thing that ``red_flag`` lacks: officers, parties, invoices, tables."""
     kind = type(red_flag)
     if (
         kind in _ON_OFFICERS
@@ -63,6 +66,13 @@ def missing_inputs(red_flag: RedFlag, books: Books) -> Iterator[str]:
         yield from _without_approver(books)
     if kind in _ON_INVOICES:
         yield from books.once(_without_invoice)
+    if kind is OfficerTenant:
+        rents = [e for e in books.incomes if e.category in RENT.categories and not parties_of(books, e).payee]
+        yield from _said_of(
+            rents, _("{count} 笔收入（共 {amount} 元）没有记下交款人，不知道是谁交的：{rows}。")
+        )
+    if kind in _ON_ANY_TABLE and not any(books.resources(one) for one in kind.also_reads if one in READERS):
+        yield _("没有可以和账对照的表，没有比对")
 
 
 def _without_invoice(books: Books) -> list[str]:

@@ -28,14 +28,16 @@ HEADER = ("序号", "日期", "摘要", "金额", "对方", "经办人", "审批
 PAYEE, PAYER = 3, 4
 PLACES = (0, 1, 2, 0, 0)
 _SIGNED = "(?:姓名|名称|全称|签字|签名|签章|审签)?"
+_WHO = "(?:人|单位|方|户名)(?:[或/、及]?(?:单位|个人|人))?"
+_BOTH_SIDES = lazy_regex(
+    f"(?=.*[收领])(?=.*[付交缴])[收领付交缴](?:款(?:人|单位|方)?)?或?[收领付交缴]款{_WHO}{_SIGNED}"
+)
 # The headings of each party; of several in one sheet, the earlier pattern counts first.
 _HEADINGS = tuple(
     (party, lazy_regex(f"(?:{words}){_SIGNED}"))
     for party, words in (
-        (
-            PAYEE,
-            "(?:收款|领款|领取|借款)(?:人|单位|方|户名)(?:[或/、及]?(?:单位|个人|人))?|(?:收款|领款)(?=签)",
-        ),
+        (PAYEE, f"收款{_WHO}|收款(?=签)"),
+        (PAYEE, f"(?:领款|领取|借款){_WHO}|领款(?=签)"),
         (0, "对方(?:单位|户名|账户名)?(?:[或/、及]?个人)?|往来单位|供应商|供货(?:商|方|单位)|交易对[手方]"),
         (PAYER, "(?:付款|交款|缴款)(?:人|单位|方)"),
         (1, "(?:经办|经手|承办)(?:人员?|者)?"),
@@ -78,7 +80,8 @@ def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
 
 def party_headed(heading: str) -> tuple[int, int] | None:
     """Return the rank of a heading, and its party, an index of PLACES; None if it names no party."""
-    words = without_brackets(heading)[0]
+    is_two_sided = _BOTH_SIDES.fullmatch("".join(filter(str.isalnum, heading)))
+    words = HEADER[4] if is_two_sided else without_brackets(heading)[0]
     return next(
         ((rank, party) for rank, (party, head) in enumerate(_HEADINGS) if head.fullmatch(words)), None
     )
@@ -87,6 +90,14 @@ def party_headed(heading: str) -> tuple[int, int] | None:
 def party_name(text: str) -> str:
     """Return a cell as it is stored: on one line, no formula, and "" for a dash or an erased name."""
     return "" if is_nothing(text) or ERASED in text else " ".join(text.split()).lstrip("=+-@ ")
+
+
+def joined_names(place: int, names: Iterable[str]) -> str:
+    """Return the names of several columns as one of ``Parties``; a payee's further names go in brackets."""
+    first, *others = dict.fromkeys(filter(None, names)) or [""]
+    if place or not others:
+        return "、".join((first, *others))
+    return f"{first}（{'、'.join(others)}）"
 
 
 def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
@@ -98,7 +109,8 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     headings = [without_brackets(cell)[0] for cell in rows[top]]
     named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
-    columns += [[at for (_rank, party), at in named if PLACES[party] == n] for n in range(3)]
+    kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
+    columns += [[at for (_rank, party), at in named if party in own] for own in kinds]
     body = enumerate(rows[top + 1 :], start=top + 2)
     return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
 
@@ -108,9 +120,10 @@ def _is_heading(row: Sequence[str]) -> bool:
 
 
 def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, year: int) -> PartyLine:
-    number, written, summary, money, *names = (
-        next((cells[at].strip() for at in places if at < len(cells) and cells[at].strip()), "")
-        for places in columns
+    texts = [[cells[at].strip() for at in places if at < len(cells)] for places in columns]
+    number, written, summary, money = map("".join, texts[:4])
+    payee, handler, approver, payer = (
+        joined_names(at, map(party_name, own)) for at, own in zip(PLACES[:4], texts[4:], strict=True)
     )
     try:
         day = read_stored_day(written, year)
@@ -118,7 +131,7 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
         day = None
     amount = read_amount(money)
     key = EntryKey(number, day, summary, amount.number if amount else None)
-    return PartyLine(key, Parties(*map(party_name, names)), line)
+    return PartyLine(key, Parties(payee or payer, handler, approver), line)
 
 
 def party_content(lines: Iterable[PartyLine]) -> bytes:

@@ -138,7 +138,7 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
 
 def _note(found: CountyFlags, step: Step) -> None:
     """Add a step to its village's file, also if the flag is gone; raises UsageError."""
-    flag = next((flag for flag, _status in found.flags() if flag.id == step.id), None)
+    flag, before = next((one for one in found.flags() if one[0].id == step.id), (None, None))
     slugs = [flag.village] if flag else [slug for slug, gone in found.gone if gone.id == step.id]
     if not slugs and len(found.villages) > 1:
         problem = _("现在没有编号是 {id} 的疑点。请核对编号；它不再出现而仍要记下的，请加上 --village")
@@ -157,6 +157,8 @@ def _note(found: CountyFlags, step: Step) -> None:
     click.echo(_("已记在 {file}").format(file=found.config.display_path(path)))
     if flag:
         click.echo(f"{flag.message}\n{log.status(flag).title}")
+        if before and before.note:
+            click.echo(_("请注意，在这一步以前：{note}").format(note=before.note))
     else:
         unseen = found.unseen(village.slug)
         gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)

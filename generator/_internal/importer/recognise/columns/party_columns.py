@@ -13,7 +13,14 @@ from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
-from generator._internal.records.party_file import PAYEE, PAYER, PLACES, party_headed, party_name
+from generator._internal.records.party_file import (
+    PAYEE,
+    PAYER,
+    PLACES,
+    joined_names,
+    party_headed,
+    party_name,
+)
 
 
 def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: Vocabulary) -> dict[int, int]:
@@ -52,12 +59,12 @@ def with_parties(
                 above = "" if party_headed(text) else party_name(text)
             names[column].append(above if text or is_repeated else "")
     for record in records:
-        block, parties = plan.blocks[record.block], dict[int, str]()
+        block, parties = plan.blocks[record.block], dict[int, list[str]]()
         # The other party of an income is who paid it: its 收款人 is the village's own cashier.
         is_income = bool(record.cells.get(schema.name_of("income") or ""))
         for column, party in columns.items():
             if block.first <= column <= block.last and 0 <= record.row < len(grid.rows):
                 is_ours = party == (PAYEE if is_income else PAYER)
                 name = "" if is_ours else names[column][record.row]
-                parties[PLACES[party]] = parties.get(PLACES[party]) or name
-        yield replace(record, parties=parties)
+                parties.setdefault(PLACES[party], []).append(name)
+        yield replace(record, parties={at: joined_names(at, own) for at, own in parties.items()})
