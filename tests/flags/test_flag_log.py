@@ -151,3 +151,11 @@ def test_a_line_whose_digest_is_none_is_reported_and_invents_no_change(rest):
     )
 
     assert not log.steps and "第 2 行「校验值」" in log.problems[0]
+
+
+@pytest.mark.parametrize(("digest", "state"), [("", "open"), ("gone", "closed")])
+def test_a_closing_without_a_digest_does_not_outlast_a_debt_whose_day_was_moved(digest, state):
+    lines = f"{FLAG.id},询问,2026-10-01,,{FLAG.digest}\n{FLAG.id},了结,2026-10-05,看过了,{digest}\n"
+    log = parse_flag_log(f"编号,步骤,日期,内容,校验值\n{lines}".encode())
+
+    assert [one.state for one in log.gone((), standing={FLAG.id: "仍欠着。"})] == [state]

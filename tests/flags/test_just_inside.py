@@ -8,6 +8,7 @@ from generator._internal.flags.land.cheap_leases import LongCheapLease
 from generator._internal.flags.lists.votes import VotesOutOfSight
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.works.split_works import SplitWorks
 from tests.support.counties import ROOT
@@ -121,3 +122,13 @@ def test_a_new_loan_to_an_officer_who_still_owes_opens_the_flag_again(tmp_path):
 
     assert (before.id, before.amount) == (after.id, after.amount) and before.digest != after.digest
     assert "7,100.00" in after.message
+
+
+def test_each_payee_whose_payments_keep_below_the_line_gets_a_note_of_its_own(tmp_path):
+    paid = (
+        f"2026-{month:02}-05,{words},维修养护,,{amount + month},{payee}"
+        for words, amount, payee in (("修围墙", 9100, "永兴建材"), ("购涵管", 9500, "顺达砂场"))
+        for month in (1, 5, 9)
+    )
+
+    assert said(SplitSpending(), booked(tmp_path, {}, *paid)) == ["note 27315", "note 28515"]

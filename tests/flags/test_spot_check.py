@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from generator._internal.config.county_config import load_config
+from generator._internal.flags.corrections.changed_records import LateCorrection
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.flag_report import FlagReport
 from generator._internal.flags.read_flags import read_flags
+from generator._internal.flags.spot_check import spot_check
 from generator._internal.records.find_files import walk_county
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import pay, project
@@ -77,3 +79,9 @@ def test_a_monthly_payment_takes_one_place_in_a_spot_check(tmp_path):
     said = village_flags(booked(tmp_path, {}, *wages, "2026-03-05,购打印纸,办公费,,215,")).spot_check
 
     assert "13 笔支出" in said.sentence and len(said.largest) == 2 and "共 12 笔" in said.largest[0]
+
+
+def test_a_payment_stays_in_the_spot_check_when_only_its_correction_is_asked_about(tmp_path):
+    books = booked(tmp_path, {}, "2026-03-05,修机耕道,维修养护,,2300,")
+
+    assert len(spot_check(books, [LateCorrection().flag([books.payments[0].row], None, "")]).largest) == 1

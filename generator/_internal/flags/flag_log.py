@@ -173,7 +173,8 @@ class GoneFlag(NamedTuple):
         """
         last = self.steps[-1]
         if last.kind is StepKind.CLOSE:
-            return FlagState.OPEN if self.standing and last.digest not in ("", _GONE) else FlagState.CLOSED
+            digest = next((step.digest for step in reversed(self.steps) if step.digest), "")
+            return FlagState.OPEN if self.standing and digest not in ("", _GONE) else FlagState.CLOSED
         return FlagState.ANSWERED if last.kind is StepKind.ANSWER else FlagState.ASKED
 
     @property
@@ -286,7 +287,7 @@ class FlagLog:
                 is_closed = step.kind is StepKind.CLOSE and digest
                 state, note = FlagState.CLOSED if is_closed else FlagState.ANSWERED, ""
             if is_reply and not step.digest and digest not in digests:
-                note = _(
+                note += (note and "。") + _(
                     "{file} 第 {line} 行没有写校验值，不知道说的是不是现在这几行，所以不能了结；"
                     "是的话请填上 {digest}"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)

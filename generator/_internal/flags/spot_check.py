@@ -9,6 +9,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
+from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
 from generator._internal.flags.income.land_projects import land_projects
 from generator._internal.flags.income.linked import linked_entries
@@ -19,6 +20,8 @@ from generator._internal.messages import _
 from generator._internal.model.flag import Flag
 
 _MOST_NAMED = 20
+# These ask why a row was changed, not what it paid for.
+_ON_CHANGES = {kind.name for kind in CORRECTION_FLAGS}
 
 
 class SpotCheck(NamedTuple):
@@ -30,7 +33,9 @@ class SpotCheck(NamedTuple):
 
 def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     """Return the payments of a village that are left beside its ``flags``."""
-    asked = {entry for flag in flags for entry in flagged_entries(flag, books)}
+    asked = {
+        entry for flag in flags if flag.name not in _ON_CHANGES for entry in flagged_entries(flag, books)
+    }
     linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
     to_households = {entry for one in books.once(land_projects) for entry in one.paid}
     rest = [
@@ -48,7 +53,7 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
         alike.setdefault((entry.amount, subject_of(entry.summary)), []).append(entry)
     largest = list(alike.values())[:_MOST_NAMED]
     sentence = _(
-        "账上另有 {count} 笔支出，共 {amount} 元，只看本村的记录（不算和别的村比出来的）没有列为疑点，"
+        "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点（更正的疑点、和别的村比出来的不算），"
         "也没有对到工程、分红、借款、报酬等表里的钱。"
         "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
     ).format(count=len(rest), amount=money(total_of(rest)))

@@ -12,7 +12,7 @@ from generator._internal.checks.books.wording import legal_person, party_of, pla
 from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
-_FIRM = lazy_regex(f"{_FORM}|[局所院站队社行部会]$|中心|政府|学校|小学")
+_FIRM = lazy_regex(f"{_FORM}|[局所院站队社行部会](?:[(（][^()（）]*[)）])?$|中心|政府|学校|小学")
 _BUSINESS = lazy_regex(rf"\w{{3}}(?:{_FORM})(?:[(（].*)?$")
 # Words up to a firm's form, unless the firm is only where something was done.
 _NAMED = lazy_regex(

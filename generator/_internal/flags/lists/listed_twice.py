@@ -93,7 +93,7 @@ class ListedTwice(RedFlag):
         yield from self.unproved(books, reason, list(_overlapping(lists)))
         reason = _("有的户主一栏里有同组另一位户主的姓名，看不出是不是同一户。")
         yield from self.unproved(books, reason, list(_named_after_others(lists)))
-        reason = _("同一个姓名在一份按亩发的名单里出现在三个以上的组，看不出是不是同一户。")
+        reason = _("有的姓名在一份按亩发的名单里出现在三个以上的组，看不出是不是同一户。")
         yield from self.unproved(books, reason, list(_in_many_groups(lists)))
         by_list: dict[str, list[list[tuple[ListEntry, ListEntry]]]] = {}
         for pairs in households.values():

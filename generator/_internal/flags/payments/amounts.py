@@ -147,16 +147,19 @@ class SplitSpending(RedFlag):
         asked = {(row.stem, row.line) for flag in flags for row in flag.rows}
         reason = _("有的收款方半个月内收了三笔以上，加起来超过限额，看不出是不是一件事拆开付的。")
         bunched = list(self._bunched(books, asked))
-        yield from self.unproved(books, reason, [(one.row, one.amount) for one in bunched])
+        for own in bunched:
+            yield from self.unproved(books, reason, [(one.row, one.amount) for one in own])
         reason = _(
             "一年内有三笔以上收款方或摘要相同的支出，每笔都略低于 {line} 元，看不出是不是一件事分次付的。"
         )
-        told = asked | {(row.resource.stem, row.line) for row in (*unsure, *(one.row for one in bunched))}
+        told = asked | {
+            (row.resource.stem, row.line) for row in (*unsure, *(one.row for own in bunched for one in own))
+        }
         for line in lines:
-            rest = (e for e in _spread(books, line) if (e.row.resource.stem, e.row.line) not in told)
-            yield from self.unproved(
-                books, reason.format(line=money(line)), [(e.row, e.amount) for e in rest]
-            )
+            for own in _spread(books, line):
+                if not told.issuperset((e.row.resource.stem, e.row.line) for e in own):
+                    rows = [(e.row, e.amount) for e in own]
+                    yield from self.unproved(books, reason.format(line=money(line)), rows)
         reason = _(
             "{row}冲销或退回了 {amount} 元；此后同一收款方或摘要相近的 {count} 笔支出共 {total} 元，"
             "看不出是不是把它拆开重记的。"
@@ -171,7 +174,7 @@ class SplitSpending(RedFlag):
                 )
                 yield from self.unproved(books, said, [(one.row, one.amount) for one in parts])
 
-    def _bunched(self, books: Books, asked: set[tuple[str, int]]) -> Iterator[LedgerEntry]:
+    def _bunched(self, books: Books, asked: set[tuple[str, int]]) -> Iterator[list[LedgerEntry]]:
         """Yield one payee's payments that pass the line within days, and that nothing else accounts for."""
         read = {one.row for one in books.once(readings_of)}
         for own in (own for own in payments_by_payee(books) if len(own) >= _BUNCH):
@@ -193,7 +196,8 @@ class SplitSpending(RedFlag):
                     and all(marked_apart(a.summary, b.summary) <= {"part", "day"} for a, b in pairwise(group))
                 ):
                     found |= dict.fromkeys(group)
-            yield from found
+            if found:
+                yield list(found)
 
     def _under_line(self, books: Books, unsure: dict[Row, Decimal]) -> Iterator[Flag]:
         """Yield the flags, and add to ``unsure`` what only different payees speak for."""
@@ -355,7 +359,7 @@ class SplitSpending(RedFlag):
         return not any(is_on_a_project(books, e, total) or is_decided(books, e, group) for e in (first, last))
 
 
-def _spread(books: Books, line: Decimal) -> Iterator[LedgerEntry]:
+def _spread(books: Books, line: Decimal) -> Iterator[list[LedgerEntry]]:
     """Yield the payments just under ``line`` that come three in a year, to one payee or on one subject."""
     series: dict[object, list[LedgerEntry]] = {}
     for one in books.payments:
@@ -375,7 +379,7 @@ def _spread(books: Books, line: Decimal) -> Iterator[LedgerEntry]:
                 found |= dict.fromkeys(group)
         rest = [one for one in found if one.row not in read]
         if rest and not is_decided(books, rest[0], list(found)):
-            yield from rest
+            yield list(found)
 
 
 class RoundSum(RedFlag):
