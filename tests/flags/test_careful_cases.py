@@ -15,10 +15,10 @@ from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner

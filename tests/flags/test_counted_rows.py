@@ -12,10 +12,10 @@ from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffe
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.amounts import RoundSum
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.round_sums import RoundSum
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts, dividend, fund, loan, project

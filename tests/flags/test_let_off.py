@@ -7,9 +7,10 @@ import pytest
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.lists.areas import GrowingArea
-from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table
 

@@ -12,7 +12,7 @@ from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
-from generator._internal.flags.payments.amounts import RoundSum
+from generator._internal.flags.payments.round_sums import RoundSum
 from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.flags.works.tenders import SoleValidOffer
 from generator._internal.model.flag import Flag

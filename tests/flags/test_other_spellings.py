@@ -10,9 +10,9 @@ from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.model.flag import NotCompared
 from tests.support.flags.books import books_of, ledger, raised

@@ -35,12 +35,13 @@ from generator._internal.flags.payee_notes import (
     with_others_returns,
     with_payees_compared,
 )
-from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.near_rebookings import near_rebookings
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.private_facts import with_private_facts
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.flags.registry import RED_FLAGS

@@ -23,10 +23,10 @@ from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
-from generator._internal.flags.payments.amounts import SplitSpending
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.messages import _
 

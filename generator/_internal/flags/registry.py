@@ -19,13 +19,14 @@ from generator._internal.flags.meetings import undecided
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
-from generator._internal.flags.payments.amounts import RoundSum, SplitSpending
 from generator._internal.flags.payments.cash import CashAboveLimit
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.round_sums import RoundSum
 from generator._internal.flags.payments.shared_payees import SharedPayee
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.payments.transfers import TransferUnmatched
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.auction_ends import AuctionWithoutContract, LetToOther
