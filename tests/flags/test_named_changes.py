@@ -162,3 +162,19 @@ def test_words_that_were_changed_after_publication_are_quoted(root: Path):
     put(root, leases({"标的": "二组荒沟"}, year=2025))
 
     assert "二组鱼塘 → 二组荒沟" in cunwu("flags", "qingshi", cwd=root).stdout
+
+
+def test_a_column_that_was_dropped_after_publication_is_named(root: Path):
+    [(name, text)] = leases({}, year=2025).items()
+    rows = [line.split(",") for line in text.splitlines()]
+    at = rows[0].index("合同总额")
+    put(root, {name: "".join(",".join(row[:at] + row[at + 1 :]) + "\n" for row in rows)})
+
+    assert "少了一列「合同总额」" in cunwu("flags", "qingshi", cwd=root).stdout
+
+
+def test_rows_that_were_exchanged_without_money_are_counted(root: Path):
+    put(root, leases({}, {"标的": "荒沟", "年租金": 0}, year=2025), "2026-10-02")
+    put(root, leases({}, {"合同号": "2020-09", "标的": "旧屋", "承包方": "某人", "年租金": 0}, year=2025))
+
+    assert "删去 1 行、添上 1 行" in cunwu("flags", "qingshi", cwd=root).stdout

@@ -202,6 +202,11 @@ class GoneFlag(NamedTuple):
         return next((step.matter for step in reversed(self.steps) if step.matter), "")
 
     @property
+    def as_asked(self) -> str:
+        """Return its matter as words of that time, whose lines and figures may no longer hold."""
+        return self.matter and _("问的时候是：{matter}").format(matter=self.matter)
+
+    @property
     def rule(self) -> str:
         """Return the name of its red flag, if a line has kept that."""
         return next((step.rule for step in reversed(self.steps) if step.rule), "")
@@ -233,7 +238,7 @@ class GoneFlag(NamedTuple):
             return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
         return _(
             "疑点 {id} 现在不再出现，还没有了结："
-            "可能是那几行或所附的收款人改了、删了，有了更新的表{mistyped}。"
+            "可能是那几行或所附的收款人改了、删了，后来有了退款、补记的账、会议或更新的表{mistyped}。"
             "答复和经过仍然保留，请看过再了结"
         ).format(id=self.id, mistyped=self._other_cause)
 

@@ -208,7 +208,7 @@ class FlagReport:
         for slug, gone in found.gone:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
-                lines = (f"{names[slug]}：{gone.sentence}", gone.matter, *steps)
+                lines = (f"{names[slug]}：{gone.sentence}", gone.as_asked, *steps)
                 yield without_unseen("\n  ".join(filter(None, lines)))
         yield from self.warnings()
         yield from self._minutes()

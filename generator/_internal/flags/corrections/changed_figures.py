@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.diff.diff_phrases import column_lines
 from generator._internal.diff.file_diff import LIST_DIGEST
 from generator._internal.diff.manual_changes import weight_of
 from generator._internal.diff.redaction import redact_text
@@ -20,6 +21,14 @@ _MOST_ROWS, _LONGEST_QUOTE = 8, 60
 
 
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
+    """Return the sentences on the changed rows, and on columns that came or went; "" if there are none."""
+    kept = (one.difference for one in correction.changes.tables if one.difference.columns.common)
+    columns = _("，").join(redact_text(line) for one in kept for line in column_lines(one.columns))
+    said = _("{columns}；整列的内容没有逐行列出。").format(columns=columns) if columns else ""
+    return _changed_rows(correction, books) + said
+
+
+def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentence on the largest changed rows, or on a list's totals; "" if there are none."""
     item = correction.subject.item
     if item is None or not any(one.entered.changed for one in correction.changes.tables):

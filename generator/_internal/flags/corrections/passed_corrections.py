@@ -21,7 +21,7 @@ _FAR = timedelta(days=90)
 
 
 def passed_corrections(books: Books) -> Iterator[NotCompared]:
-    """Yield a note for each that changed a cell, unless it is a mere update, and one that counts them all."""
+    """Yield a note for each that changed a file, unless it is a mere update, and one that counts them all."""
     if not isinstance(books, CorrectedBooks) or not books.cases:
         return
     rules, rule = [kind.of(books.config) for kind in CORRECTION_FLAGS], LargeCorrection()
@@ -36,9 +36,9 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
         reason = _("{record}在 {day} 改了日期，或者补写、改写了决议、开标日，没有列为疑点。").format(
             record=correction.subject.title, day=correction.day
         )
-        yield rule.not_compared(books, reason + changed_figures(correction, books))._replace(names_rows=True)
+        yield rule.not_compared(books, reason + _changes(correction, books))._replace(names_rows=True)
     for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
-        if changes := changed_figures(correction, books):
+        if changes := _changes(correction, books):
             reason = _("{record}在 {day} 改过，没有列为疑点；别的规则只看改过以后的。").format(
                 record=correction.subject.title, day=correction.day
             )
@@ -51,6 +51,14 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
         # The report begins after its first day.
         first = days[0] - timedelta(days=1)
         yield rule.not_compared(books, reason.format(count=len(days), first=first, last=days[-1]))
+
+
+def _changes(correction: Correction, books: CorrectedBooks) -> str:
+    """Return the sentences on all that changed: cells, columns and whole rows."""
+    entered = [table.entered for table in correction.changes.tables]
+    removed, added = sum(len(one.removed) for one in entered), sum(len(one.added) for one in entered)
+    rows = _("删去 {removed} 行、添上 {added} 行（改了姓名、编号的行也这样数）。") if removed or added else ""
+    return changed_figures(correction, books) + rows.format(removed=removed, added=added)
 
 
 def _changes_terms(correction: Correction) -> bool:

@@ -215,7 +215,8 @@ class HandlerApproves(RedFlag):
             message = _(
                 "{year} 年有 {count} 笔支出，共 {amount} 元，记下的经办人和审批人是同一个名字或称呼。"
             )
-            yield self.flag(rows, total, message.format(year=year, count=len(rows), amount=money(total)))
+            message = message.format(year=year, count=len(rows), amount=money(total))
+            yield self.flag(rows, total, message + _("见{rows}。").format(rows=title_of_rows(rows)))
 
 
 def _has_second(books: Books, handlers: set[str], approvers: set[str], cell: str) -> bool:

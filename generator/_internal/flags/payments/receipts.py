@@ -30,7 +30,7 @@ from generator._internal.flags.evidence.invoices import (
 from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
-from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
+from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, without_covered
 from generator._internal.model.receipt import ROLE, Receipt
@@ -127,6 +127,7 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
                 if odd[-1].entry and is_counted(books, digest):
                     amount = min(amount, books.once(excesses).get(odd[-1].entry, amount))
                 message = _("同一张票据附在 {count} 行上，看不出是同一笔款分次付的。").format(count=len(uses))
+                message += _("见{rows}。").format(rows=title_of_rows(rows))
                 yield self.flag(rows, amount or None, message, subject=digest)
 
     def facts(self, books: Books) -> Iterator[TableReceipts]:

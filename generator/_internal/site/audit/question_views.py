@@ -152,7 +152,7 @@ class QuestionViews:
             gone.id,
             Link(self._worklist.names[slug], self._to.gone(slug, gone)),
             gone.sentence,
-            gone.matter,
+            gone.as_asked,
             [_step(step) for step in gone.steps],
             self._to.gone_button(slug, gone),
             heading=_("问过、这次没有列出的"),
@@ -169,9 +169,9 @@ class QuestionViews:
         rule = self._worklist.rules.get(gone.rule)
         return self._gone(slug, gone)._replace(
             heading=_(rule.question) if rule else _("问过、这次没有列出的"),
-            matter=gone.matter and _("问的时候是：{matter}").format(matter=gone.matter),
             sentence=_(
-                "有关的行后来改了、删了，或者现在看不到。这件事还没有了结；改过的话，请在答复里写明改了什么、为什么改。"
+                "这件事现在没有列出：可能是有关的行改了、删了、看不到，或者后来有了退款、补记的账或会议。"
+                "它还没有了结；改过的话，请在答复里写明改了什么、为什么改。"
             ),
             steps=[_step(step) for step in gone.steps if step.kind is not StepKind.CLOSE],
             button=None,

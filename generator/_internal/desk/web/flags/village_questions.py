@@ -56,7 +56,7 @@ def board_questions(worklist: Worklist) -> list[BoardQuestion]:
         facts = (one.village.title, one.amount and _("{figure} 元").format(figure=one.amount), one.age)
         lines.append(BoardQuestion(one.url, one.question, facts, one.state, one.state_title))
     for gone in (views.gone_for_village(slug, flag) for slug, flag in gone_for_village(worklist)):
-        facts = (gone.village.title, _("有关的行改过或看不到"), gone.age)
+        facts = (gone.village.title, _("现在没有列出"), gone.age)
         lines.append(BoardQuestion(gone.village.url, gone.heading, facts, gone.state, gone.state_title))
     return sorted(lines, key=lambda line: line.state != FlagState.ASKED)
 
