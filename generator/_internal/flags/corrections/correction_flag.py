@@ -123,7 +123,9 @@ def _moved(correction: Correction) -> str:
     if is_list_rewritten(correction):
         return _("至少牵动 {amount} 元，其余不明").format(amount=money(amount))
     if has_uncounted(correction):
-        return _("牵动 {amount} 元，另有不明（金额栏以外也有数变了）").format(amount=money(amount))
+        return _("牵动 {amount} 元，另有不明（金额栏以外改动的字里也有数，不一定是钱）").format(
+            amount=money(amount)
+        )
     return _("牵动 {amount} 元").format(amount=money(amount))
 
 
