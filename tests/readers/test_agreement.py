@@ -266,3 +266,14 @@ def test_a_recogniser_that_has_seen_many_texts_judges_them_as_at_first():
     assert recogniser.column(["5", "4"]) is None
     assert recogniser.column(["5", ""]) is None
     assert recogniser.column(cells[:3]) == [5, 6, 7]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_sound"), [("香楠村村规民约", True), ("3月", True), ("搴忓彿", False), ("#REF!", False)]
+)
+def test_a_text_that_only_looks_damaged_is_read_without_frictionless(text: str, is_sound: bool):
+    cells = ["修路", text]
+
+    assert ColumnParser(field_of({"name": "名称", "type": "string"})).column(cells) == (
+        cells if is_sound else None
+    )

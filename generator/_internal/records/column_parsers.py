@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.formats.cells.damaged_text import FORMULA_IN_LINES, has_traces, has_unseen
+from generator._internal.formats.cells.damaged_text import FORMULA_IN_LINES, damage_of, has_traces, has_unseen
 from generator._internal.model.item import Field
 
 CELL_LIMIT = 5_000
@@ -110,7 +110,10 @@ def _texts(field: Field) -> _Values:
         if FORMULA_IN_LINES.search("\n" + joined):
             return None
         # Most texts are printable but for the line ends just put in, so the slow search is rare.
-        if has_unseen("".join(texts)) or has_traces(joined):
+        if has_unseen("".join(texts)):
+            return None
+        # Sound names have traces too, and loading Frictionless for one costs each process 15 MB.
+        if has_traces(joined) and any(has_traces(text) and damage_of(text, field) for text in texts):
             return None
         lengths = set(map(len, texts))
         if max(lengths) > longest or min(lengths) < shortest:
