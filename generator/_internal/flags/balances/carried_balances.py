@@ -14,7 +14,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.balances import balance_breaks as breaks
 from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.income.unbooked import WRITTEN_OFF
+from generator._internal.flags.income.missing_sums import WRITTEN_OFF
 from generator._internal.flags.land.rent_debts import all_debts
 from generator._internal.flags.payments.likeness import is_routine, total_of
 from generator._internal.flags.red_flag import RedFlag, title_of_rows

@@ -32,8 +32,8 @@ from generator._internal.flags.income.linked import (
     unrelated_note,
 )
 from generator._internal.flags.income.loose_money import loose_money
+from generator._internal.flags.income.missing_sums import Unbooked
 from generator._internal.flags.income.other_hands import is_recorded
-from generator._internal.flags.income.unbooked import Unbooked
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.red_flag import RedFlag, said_as_read, title_of_rows
 from generator._internal.flags.works.rises import allowed_price
