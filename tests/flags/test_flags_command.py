@@ -215,6 +215,7 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
 
     assert listed(root)[0]["state"] == "closed" and listed(root, "--open") == []
     assert "报账员 答复：记重了" in said(root)
+    assert "另有 1 个已了结的疑点没有列出" in said(root, "--open")
     assert Records(root).git("status", "--porcelain", "--untracked-files=all") == f"?? {LOG}"
     assert cunwu("check", cwd=root).stdout == before
 

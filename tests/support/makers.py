@@ -126,6 +126,12 @@ def a_line_without_its_row(root: Path) -> list[str]:
     return [_parties(root, "日期,金额,收款人\n2026-02-03,1.23,甲店\n") + ":2::parties-unfit"]
 
 
+def parties_with_unreadable_cells(root: Path) -> list[str]:
+    """Name payees beside a day and an amount that cannot be read."""
+    name = _parties(root, "日期,金额,收款人\n03/02/2026,1.23,甲店\n2026-02-03,#N/A,甲店\n")
+    return [f"{name}:2:日期:parties-cell", f"{name}:3:金额:parties-cell"]
+
+
 def parties_without_headings(root: Path) -> list[str]:
     """Name a payee under no heading."""
     return [_parties(root, "2026-02-03,1.23,甲店\n") + ":::parties-unreadable"]
@@ -154,6 +160,7 @@ def a_rent_that_differs(root: Path) -> list[str]:
 MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "file-unreadable": a_pipe,
     "file-link": a_link,
+    "parties-cell": parties_with_unreadable_cells,
     "parties-unfit": a_line_without_its_row,
     "parties-unreadable": parties_without_headings,
     "mark-unreadable": marks_that_cannot_be_read,

@@ -167,7 +167,7 @@ class FlagReport:
             else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
         ).format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and '：'}{counts}\n"
-        yield from (f"{note}\n" for note in self._other_times())
+        yield from (f"{note}\n" for note in self._unlisted())
         if gone := sum(not one.is_closed for _slug, one in self.found.gone):
             said = _("另有 {count} 个问过、现在不再出现、还没有了结；审计网站把它们也算作没了结的。")
             yield said.format(count=gone) + "\n"
@@ -192,15 +192,21 @@ class FlagReport:
     def notes(self) -> Iterator[str]:
         """Yield all that the list of flags does not show."""
         yield from self._unseen()
-        yield from self._other_times()
+        yield from self._unlisted()
 
-    def _other_times(self) -> Iterator[str]:
-        """Yield the sentence that counts the flags which are not closed, and which the periods leave out."""
-        flags = self.found.flags() if self.periods else ()
-        unclosed = (flag for flag, status in flags if status.state is not FlagState.CLOSED)
-        if count := sum(self._is_there(flag) and not self._is_then(flag) for flag in unclosed):
+    def _unlisted(self) -> Iterator[str]:
+        """Yield the sentences that count the flags which the periods leave out, and the hidden ones."""
+        flags = self.found.flags() if self.periods or self.hides_closed else ()
+        counts = Counter(
+            (self._is_then(flag), status.state is FlagState.CLOSED)
+            for flag, status in flags
+            if self._is_there(flag)
+        )
+        if count := counts[False, False]:
             said = _("另有 {count} 个没了结的疑点不在所写的期间里，没有列出；不写期间可以看到全部。")
             yield said.format(count=count)
+        if self.hides_closed and (count := counts[True, True]):
+            yield _("另有 {count} 个已了结的疑点没有列出。").format(count=count)
 
     def _unseen(self) -> Iterator[str]:
         """Yield the flags that are gone, the warnings, and what was not compared: in full for one village."""

@@ -72,6 +72,13 @@ class PartyLine:
     parties: Parties
     line: int = 0
 
+    @property
+    def unread(self) -> str:
+        """Return the heading of its day or its amount if that cannot be read; else ""."""
+        if self.key.day is None:
+            return "日期"
+        return "金额" if self.key.amount is None else ""
+
 
 def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
     """Return the file of parties of a ledger; ``village`` is a folder below the private content folder."""

@@ -13,12 +13,14 @@ class FittedParties(NamedTuple):
     """The file of parties at ``path``, held against the ledger at ``ledger``, which is "" if there is none.
 
     ``unfit`` are the lines that fit no row, and are not used; None if the file cannot be read.
+    ``unread`` has, by line, the column of a day or an amount that cannot be read.
     """
 
     path: str
     ledger: str
     by_row: Mapping[int, Parties]
     unfit: list[int] | None
+    unread: Mapping[int, str]
 
 
 def fitted_parties(package: Package) -> Iterator[FittedParties]:
@@ -29,6 +31,7 @@ def fitted_parties(package: Package) -> Iterator[FittedParties]:
         if ledger is None or not ledger.is_held_back:
             lines = read_party_lines(file.content, ledger.period.start.year if ledger else 1)
             by_row, unfit = fit_lines(lines or (), entry_keys(ledger.table) if ledger else ())
+            unread = {one.line: one.unread for one in lines or () if one.unread}
             yield FittedParties(
-                file.path, ledger.path if ledger else "", by_row, None if lines is None else unfit
+                file.path, ledger.path if ledger else "", by_row, None if lines is None else unfit, unread
             )

@@ -28,7 +28,11 @@ def party_findings(package: Package) -> Iterator[Finding]:
     for fitted in fitted_parties(package):
         if fitted.unfit is None:
             yield Finding.of("parties-unreadable", Place(fitted.path))
-        yield from (Finding.of("parties-unfit", Place(fitted.path, line)) for line in fitted.unfit or ())
+        for line in fitted.unfit or ():
+            if column := fitted.unread.get(line):
+                yield Finding.of("parties-cell", Place(fitted.path, line, column))
+            else:
+                yield Finding.of("parties-unfit", Place(fitted.path, line))
 
 
 def party_files(books: Books) -> dict[str, FittedParties]:

@@ -110,6 +110,12 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="reconciled.csv 第 2 行",
     ),
+    "parties-cell": Wording(
+        N_("这一格空着或者读不出来，这一行的对方、经办人、审批人没有用"),
+        N_("请照账上抄：日期写成 2026-02-03，金额写成 1200.50"),
+        "warning",
+        example="finance/2026-02.parties.csv 第 2 行「日期」",
+    ),
     "parties-unfit": Wording(
         N_("这一行的对方、经办人、审批人对不上账上的哪一笔，没有用"),
         N_("请照同一期的账改好序号、日期、摘要和金额；那一笔已经没有的，请删去这一行"),
