@@ -260,3 +260,13 @@ def test_one_builder_with_most_untendered_works_is_a_question_in_each_village(
 
     flags = (one for one in SharedPayee().compare(facts, books.config) if isinstance(one, Flag))
     assert [flag.amount for flag in flags] == [45000] * count
+
+
+def test_two_bodies_do_not_pay_one_invoice_in_parts(tmp_path):
+    files = paid(f"03-05,广播设备首付款,公益事业,900,,{A}", end="2026-03")
+    files["finance/2026-03.csv"] += (
+        "003,2026-03-06,,期初,村委会,银行,期初,,,1000.00,,\n"
+        f"004,2026-03-25,记-002,广播设备尾款,村委会,银行,公益事业,,700,300.00,,{A}\n"
+    )
+
+    assert raised(ReceiptTwice(), books_of(tmp_path, files)) == ["finance/2026-03:5 700.00"]

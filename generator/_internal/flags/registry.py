@@ -16,6 +16,7 @@ from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.lists.short_rates import RateBelowStandard
 from generator._internal.flags.lists.votes import VotesOutOfSight
 from generator._internal.flags.meetings import undecided
+from generator._internal.flags.officers.extra_months import ExtraMonthsPaid
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
@@ -97,6 +98,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     OfficerDebtor,
     HandlerApproves,
     MoreOfficersPaid,
+    ExtraMonthsPaid,
     OfficerBuilder,
     OfficerTenant,
     OfficerOnWelfare,

@@ -82,6 +82,7 @@ class Decision(NamedTuple):
     ``limit`` is the sum that it allowed for the matter, if any, and ``passed`` are its sentences with that
     sum, or else all on the matter. One that ``is_undated`` is NOT_ON_RECORD, and was cited without a day.
     ``later`` are the meetings that speak of the matter again; ``limit`` is what they leave.
+    If the ``meeting`` was not cited by its day, ``searched`` are the days of those that may be meant.
     """
 
     state: DecisionState
@@ -94,6 +95,7 @@ class Decision(NamedTuple):
     vote: Row | None = None
     sums: frozenset[Decimal] | None = None
     later: tuple[LaterMeeting, ...] = ()
+    searched: tuple[date, ...] = ()
 
 
 def decision_of(
@@ -230,13 +232,22 @@ def _undecided(
         return Decision(DecisionState.UNKNOWN)
     if not is_named:
         return Decision(DecisionState.NONE_NAMED)
+    cited = [one for one in held if any((own, own) in spans for own in one.days)]
     if exceeded is not None:
-        return exceeded
+        is_cited = any(one.row is exceeded.meeting for one in cited)
+        return exceeded._replace(searched=() if is_cited or not exceeded.day else (exceeded.day,))
     if spans and held:
-        named = held[0]
+        named = cited[0] if cited else min(held, key=lambda one: one.row.resource.item.name != "meeting")
+        searched = () if cited else tuple(dict.fromkeys(one.days[0] for one in held))
         sums = frozenset(sums_in("。".join(named.sentences), with_rates=False)) if named.sentences else None
         return Decision(
-            DecisionState.OTHER_MATTER, named.row, named.days[0], text=named.text, vote=named.vote, sums=sums
+            DecisionState.OTHER_MATTER,
+            named.row,
+            named.days[0],
+            text=named.text,
+            vote=named.vote,
+            sums=sums,
+            searched=searched,
         )
     latest = max(end for _start, end in spans) if spans else day
     is_recent = timedelta(0) <= books.as_of - latest < _ENTERED_WITHIN

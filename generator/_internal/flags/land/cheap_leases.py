@@ -34,6 +34,7 @@ from generator._internal.flags.land.leases import (
     renewal_of,
     years_in,
 )
+from generator._internal.flags.land.named_areas import with_named_areas
 from generator._internal.flags.land.worded_rents import BESIDE_RENT, worded_rents
 from generator._internal.flags.meetings.uncounted_meetings import undecided
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
@@ -69,6 +70,7 @@ class LongCheapLease(RedFlag):
         "没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
         "按平方米写的折成亩，两条线都查。"
+        "按处、口写的，面积从标的、备注或资源表里同名的一行读；期限够长的土地、水面读不到面积的，列为没有比对。"
         "同一个人在一个月内签下、首尾相接的合同，名称相近或数量相同的，期限合在一起算；"
         "还没有开始、又没有写签订日的也算；隔了一个月以上才签的，各算各的，看不出来。"
         "「期限」或备注写着期满再续多少年的，加在一起算；没有写续多久的，和写着更长年数的，列为没有比对。"
@@ -80,7 +82,7 @@ class LongCheapLease(RedFlag):
     )
     look_at = N_("看合同原件和当年的会议记录，到现场看地现在做什么用。")
     needs = ("contracts",)
-    also_reads = ("meeting", "finance")
+    also_reads = ("meeting", "finance", "resources")
     reads_parties = False
 
     years: int = 20
@@ -121,15 +123,19 @@ class LongCheapLease(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such contract that is still running."""
-        termless = [(one.row, None) for one in _running(books) if one.years is None and self._is_cheap(one)]
+        sized = books.once(with_named_areas)
+        running = [sized.get(one, one) for one in _running(books)]
+        termless = [(one.row, None) for one in running if one.years is None and self._is_cheap(one)]
         yield from self.unproved(books, _("有的合同租金很少或者没有写，又看不出期限。"), termless)
         reason = _("有的合同租金很少，按日子算期限不长，但写着续期或更长的年数，不知道一共包多久。")
         yield from self.unproved(
-            books, reason, [(one.row, None) for one in _running(books) if self._may_be_long(one)]
+            books, reason, [(one.row, None) for one in running if self._may_be_long(one)]
         )
-        long = (one for one in _running(books) if self.is_long(one) and not self.applies_to(one))
+        long = [one for one in running if self.is_long(one) and not self.applies_to(one)]
+        unsized = [(one.row, None) for one in long if not one.area and kind_of(one.name) not in BUILDINGS]
+        yield from self.unproved(books, _("有的合同期限很长，没有写面积，不知道每亩的租金是多少。"), unsized)
         yield from worded_rents(self, books, long)
-        asked = list(filter(self.applies_to, _running(books, with_sequels=True)))
+        asked = list(filter(self.applies_to, (sized.get(x, x) for x in _running(books, with_sequels=True))))
         sequels = {row for lease in asked for row in lease.sequels}
         for lease in (one for one in asked if self.is_long(one) or one.row not in sequels):
             renewal = self._renewal(lease)
@@ -169,6 +175,7 @@ class LongCheapLease(RedFlag):
             if renewal:
                 said = _("表里写着期满再续 {years} 年，加在一起算；这是从文字里读的，可能读错。")
                 joined += said.format(years=_short(renewal))
+            joined += _said_of_area(lease.area) if lease.is_area_named else ""
             message += joined
             is_unknown = state is DecisionState.UNKNOWN
             if is_unknown and lease.rent:
@@ -180,7 +187,7 @@ class LongCheapLease(RedFlag):
             else:
                 aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
                 message += aside or _("没有找到决定它的会议。")
-            is_likely = is_unknown or lease.is_guessed or bool(renewal)
+            is_likely = is_unknown or lease.is_guessed or lease.is_area_named or bool(renewal)
             flag = self.flag([lease.row, *lease.sequels], None, message, is_likely=is_likely)
             yield ranked_by_area(flag, lease.area)
 
@@ -222,6 +229,7 @@ class LowRent(CountyRedFlag[Rents]):
         "文字里另写着钱数、总价或一次付清的，连同原话列为没有比对。"
         "问的是合同定的价，"
         "所以一份合同只问一次，金额是一年少收的钱。按平方米写的土地、水面和大棚，折成亩再比。"
+        "按处、口写，本村这样写的又不够比的，用标的、备注或资源表里的面积折成亩。"
     )
     why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
     innocent = N_(
@@ -239,10 +247,10 @@ class LowRent(CountyRedFlag[Rents]):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap within its village."""
         kinds = books.once(_priced)
-        known = {one[2] for priced in kinds.values() for one in priced}
+        known = {one[2].row for priced in kinds.values() for one in priced}
         reason = _("有的合同没有写数量、计量单位或租金，算不出单价。")
         yield from self.unproved(
-            books, reason, [(one.row, None) for one in _running(books) if one not in known]
+            books, reason, [(one.row, None) for one in _running(books) if one.row not in known]
         )
         odd = [(one[2].row, None) for kind in kinds if self._has_odd_unit(books, kind) for one in kinds[kind]]
         yield from self.unproved(books, _("有的合同和本村同类合同的计量单位不同，租金没有和它们比对。"), odd)
@@ -359,7 +367,9 @@ class LowRent(CountyRedFlag[Rents]):
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 yield from self.on_minutes(books, readings)
             else:
-                yield without_officers(self.flag([lease.row], None, lease.name), books)
+                yield without_officers(
+                    self.flag([lease.row], None, lease.name, is_likely=lease.is_area_named), books
+                )
 
     def _worded(
         self,
@@ -384,11 +394,16 @@ class LowRent(CountyRedFlag[Rents]):
             percent=self.percent,
         )
         worded += _("照中位数算，一年少收 {amount} 元。").format(amount=money(short))
+        worded += _said_of_area(quantity) if draft.is_likely else ""
         return replace(draft, amount=short, message=worded, is_estimate=True)
 
 
 def _short(number: Decimal | None) -> str:
     return f"{number or ZERO:,.2f}".rstrip("0").rstrip(".")
+
+
+def _said_of_area(area: Decimal | None) -> str:
+    return _("面积 {area} 亩是从标的、备注或资源表里读的，不一定都包了出去。").format(area=_short(area))
 
 
 def _running(books: Books, *, with_sequels: bool = False) -> list[Lease]:
@@ -437,7 +452,13 @@ def _priced(books: Books) -> dict[tuple[str, str], list[tuple[Decimal, Decimal, 
             continue
         if kind and quantity and rent is not None:
             found.setdefault((kind, unit), []).append((rent / quantity, quantity, lease))
-    return {kind: sorted(priced, key=lambda one: one[0]) for kind, priced in found.items()}
+    sized = books.once(with_named_areas)
+    for (kind, unit), few in [one for one in found.items() if len(one[1]) <= LowRent().in_village]:
+        found[kind, unit] = [one for one in found[kind, unit] if one[2] not in sized]
+        for price, quantity, lease in few:
+            if lease in sized and (area := sized[lease].area):
+                found.setdefault((kind, "亩"), []).append((price * quantity / area, area, sized[lease]))
+    return {kind: sorted(priced, key=lambda one: one[0]) for kind, priced in found.items() if priced}
 
 
 def _known_kinds(books: Books) -> set[str]:

@@ -61,7 +61,8 @@ class Lease:
     """A contract's newest row. ``area`` is in 亩 and ``rent`` for a year; None is what it does not say.
 
     Its ``years`` include those of its ``sequels``, which the same tenant signed with it. That
-    ``is_guessed`` if one has another name, or no day of signing.
+    ``is_guessed`` if one has another name, or no day of signing. It ``is_area_named`` if its area does not
+    come from its quantity.
     """
 
     row: Row
@@ -71,6 +72,7 @@ class Lease:
     rent: Decimal | None
     sequels: tuple[Row, ...] = ()
     is_guessed: bool = False
+    is_area_named: bool = False
 
     @property
     def day(self) -> date:

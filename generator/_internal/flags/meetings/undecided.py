@@ -180,6 +180,9 @@ class _Undecided(RedFlag):
             return _("写着开过会或走过程序，但没有写是哪一天的会；会议记录里也没有找到这件事。")
         if decision.state is DecisionState.NOT_ON_RECORD:
             return _("写到的会议在会议记录里没有找到。") + aside
+        if decision.searched and (decision.limit is None or last_change(decision.later)):
+            said = _("没有读到写的是哪一天的会；程序对了 {days} 的会议，没有读到对这笔支出仍然有效的同意。")
+            return said.format(days=_("、").join(map(str, decision.searched)))
         if last_change(decision.later):
             return _("写到的 {day} 的会议，决议后来像是改了。").format(day=decision.day)
         if decision.limit is None and (lost := lost_vote(decision.vote)):

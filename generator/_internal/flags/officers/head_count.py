@@ -114,6 +114,7 @@ class MoreOfficersPaid(RedFlag):
         "报酬表里补差额、调标准的行也不数。"
         "按工、按年、按次算的，每行单独数；和别的行加起来才多的，列为没有比对。岗位或摘要看不出是干部的，"
         "和账上没有写人数的，数不了。"
+        "不数的按月岗位，比以前的报酬表新添了或者加了人的，列为没有比对。"
         "名册公布以后换届的，村委会按当选的人数；补选主任的，原主任不再算；"
         "补选别的职务的，看不出谁离任，新旧都算。一期里人数有变的，按同时在任最多的一天算。"
         "账上写着同一个月、同一种报酬的几行（补差额的除外），和报酬表里同一期的几行，人数加起来比；"
@@ -162,6 +163,8 @@ class MoreOfficersPaid(RedFlag):
                 found.setdefault((paid.groups, paid.period.end.year), []).append(one)
         reason = _("有的干部报酬不按月算，人数和别的行加起来多于名册，看不出是不是同一批人。")
         yield from self.unproved(books, reason, unsure)
+        reason = _("报酬表里有新添的或者加了人的按月岗位，从字面看不出是名册上的干部，人数没有比对。")
+        yield from self.unproved(books, reason, list(_new_posts(books)))
         for (kinds, year), excesses in found.items():
             paid, serving, _amount = excesses[0]
             total, sums = sum_by_table((other.rows[0], amount) for other, _named, amount in excesses)
@@ -260,6 +263,17 @@ def _hired(books: Books, period: Period) -> int:
         row for row in rows if _HIRED.search(row.text("岗位")) and not _groups_in(plain(row.text("岗位")))
     )
     return sum(int(row.number("人数") or 0) for row in hired if row.text("计算单位") == "月")
+
+
+def _new_posts(books: Books) -> Iterator[tuple[Row, Decimal | None]]:
+    """Yield the uncounted rows of monthly pay that have more persons than their post had before."""
+    most: dict[str, Decimal] = {}
+    for row in (one for one in books.rows("cadre_pay") if one.text("计算单位") == "月"):
+        post, heads = plain(row.text("岗位")), row.number("人数") or Decimal(0)
+        if heads > most.get(post, 0) and not _groups_in(post):
+            most[post] = heads
+            if row.resource.period != books.resources("cadre_pay")[0].period:
+                yield row, row.number("发放金额")
 
 
 def _by_pay_table(books: Books) -> list[_Paid]:

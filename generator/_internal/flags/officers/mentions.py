@@ -21,7 +21,8 @@ from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _POST = lazy_regex(
-    r"(?<![原前老任])(?:村干部|村(?:委会)?副?主任|(?:村|支部)副?书记|村支书|监委会?主任|[一二三四五六七八九十\d]组组长)"
+    r"(?<![原前老任])(?:村干部|村(?:委会)?副?主任|(?:村|支部)副?书记|村支书|监委会?主任|[一二三四五六七八九十\d]组组长"
+    "|(?:本社|经济合作社|经联社)副?理事长)"
     r"(?!.{0,2}(?:亲|属|妻|子|女|父|母|兄|弟|姐|妹)|们|办公|会议|培训)"
 )
 _WITNESS = lazy_regex(

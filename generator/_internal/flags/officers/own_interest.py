@@ -81,7 +81,7 @@ class OfficerBuilder(RedFlag):
         "记在别的类别的误工费，不到 {passed_on} 元、又不像工程款的，也不算。"
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
         "这类支出不到 {least} 元的，也不列为没有比对。会议只看此前两年到此后 120 天的。"
-        "只在工程的备注里写到村干部的，列为没有比对。"
+        "只在工程的备注里写到村干部的，列为没有比对；字号里又有他的名字的，照样问。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -202,7 +202,9 @@ def _awards(books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Job]:
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         amounts = (row.number(name) for name in ("结算价", "合同价", "中选价", "已付", "预算"))
         party, amount = row.text("施工单位") or row.text("中选单位"), next(filter(None, amounts), Decimal(0))
-        if mention := mention_in(books, party, day, is_party=True):
+        remarked = mention_in(books, row.text("备注"), day, is_party=True)
+        owner = remarked if remarked and remarked.person and remarked.person[-2:] in party else None
+        if mention := mention_in(books, party, day, is_party=True) or owner:
             yield _Job(mention, row, day, amount, row.text("项目"), row.text("项目号"))
         elif may_name_officer(books, party, day):
             within.append((row, amount))

@@ -9,6 +9,7 @@ from itertools import combinations
 from operator import attrgetter
 
 from generator._internal.checks.books.decisions import DecisionState, decision_of
+from generator._internal.checks.books.named_party import is_firm
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.parties import parties_of
@@ -107,7 +108,14 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
         groups = books.once(payee_groups)
         if groups.get(ours, ours) == groups.get(theirs, theirs):
             return True
-    return None if found is Sameness.NEAR else False
+    is_open = found is Sameness.NEAR or _is_named_after(ours, theirs) or _is_named_after(theirs, ours)
+    return None if is_open else False
+
+
+def _is_named_after(firm: str, person: str) -> bool:
+    """Return whether a firm bears a person's given name, as 大勇施工队 does that of 罗大勇."""
+    name = party_of(person)
+    return len(name) in (2, 3) and not is_firm(person) and is_firm(firm) and name[-2:] in firm
 
 
 def names_payee(books: Books, text: str, entry: LedgerEntry) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 from decimal import Decimal
 
+from generator._internal.checks.books.phrases.party_cells import holds_more
 from generator._internal.checks.books.phrases.tender_sides import SOLD
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.stated_sums import posting_days
@@ -39,6 +40,10 @@ class LetToOther(RedFlag):
         """Yield a flag for each such auction; name those whose winner may have withdrawn or has a part."""
         unsure: list[tuple[Row, Decimal | None]] = []
         for auction in books.once(auctions_of):
+            winner = auction.tender.text("中选单位")
+            if shared := [row for row in auction.leases if holds_more(row.text("承包方"), winner)]:
+                reason = _("承包方一格里，中选的人以外还写着别的字，不知道是不是转给了别人。")
+                yield from self.unproved(books, reason, _with_rows(auction, shared))
             if not auction.others or auction.is_at_price:
                 continue
             if auction.leases or auction.doubtful or auction.is_withdrawn:

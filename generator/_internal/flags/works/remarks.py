@@ -11,7 +11,8 @@ from generator._internal.checks.books.wording import plain
 from generator._internal.flags.works.projects import Project, firm_name
 
 _PASSED_ON = affirmed("[转分]包|转给|挂靠|借用.*资质")
-_BUILT_BY = affirmed("(?:由|交给).+(?:施工|承[建做]|做|完成)|实际施工[方人队单]")
+_BUILT_BY = affirmed("(?:由|交给).+(?:施工|承[建做]|做|完成)|实际施工[方人队单:：]")
+_HANDED_TO = affirmed("^(?:[已后现]?转(?![账帐])|实为)")
 _BEGUN = affirmed("[开动施完]工|进场")
 _AHEAD = affirmed("(?:先行?|提前|标前已?)(?:[开动施]工|进场|建)|补办?(?:招标|比选|手续)")
 
@@ -22,6 +23,13 @@ def tells_of_other_builder(project: Project) -> bool:
         _PASSED_ON.search(one) or (_BUILT_BY.search(one) and firm_name(project.builder) not in plain(one))
         for one in clauses_of(project.row.text("备注"))
     )
+
+
+def is_passed_on(project: Project) -> bool:
+    """Return whether the builder's own cell says in brackets that somebody else does the work."""
+    name, _bracket, aside = plain(project.builder).partition("(")
+    says = (_PASSED_ON, _BUILT_BY, _HANDED_TO)
+    return any(words.search(aside) for words in says) and firm_name(name) not in aside
 
 
 def tells_of_start_before(project: Project, opened: date) -> bool:

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.phrases.party_cells import holds_more
 from generator._internal.checks.books.resolutions import resolved_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.sameness import Sameness, own_trades, same_party, sameness
@@ -17,7 +18,11 @@ from generator._internal.flags.income.linked import all_links, likely_note, link
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, firm_name, offers_of, projects_of, side_of
-from generator._internal.flags.works.remarks import tells_of_other_builder, tells_of_start_before
+from generator._internal.flags.works.remarks import (
+    is_passed_on,
+    tells_of_other_builder,
+    tells_of_start_before,
+)
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -212,6 +217,7 @@ class BuilderNotWinner(RedFlag):
     rule = N_(
         "工程表里的施工单位，不是这项工程任何一次招标的中选单位。空格和「有限公司」之类不算不同；"
         "字号相同的劳务、装饰、建材公司是另一家。写法不全一样、只是像同一家的，列为没有比对。"
+        "名称后的括号里写着转包、由别人施工的也问，写着别的名字的列为没有比对。"
         "施工单位空着或写着自建、村集体、待定的不查；招过标、又付了款的，列为没有比对。"
         "招标记录按项目号、开标日或名称对到工程上；对不上的列为没有比对（出租、出售的除外）。"
         "只是备注像是这样说的，列为没有比对。"
@@ -235,13 +241,17 @@ class BuilderNotWinner(RedFlag):
         for project in books.once(projects_of):
             row, tenders = project.row, project.tenders
             winners = (tender.text("中选单位") for tender in tenders)
-            fits = [sameness(project.builder, one) for one in winners if _is_one_firm(project.builder, one)]
+            fits = [
+                Sameness.LIKELY if holds_more(project.builder, one) else sameness(project.builder, one)
+                for one in winners
+                if _is_one_firm(project.builder, one)
+            ]
             if not tenders or Sameness.CERTAIN in fits:
                 if tells_of_other_builder(project):
                     reason = _("工程的备注像是说由别人施工，不知道实际是谁做的。")
                     yield from self.unproved(books, reason, [(row, row.number("合同价"))])
                 continue
-            if fits:
+            if fits and not is_passed_on(project):
                 reason = _("施工单位和中选单位的写法不全一样，当作了同一家，不能肯定。")
                 yield from self.unproved(books, reason, [(row, row.number("合同价"))])
                 continue
@@ -256,13 +266,17 @@ class BuilderNotWinner(RedFlag):
             elif not is_explained:
                 day = tenders[-1].day("开标日")
                 message = _("「{name}」的施工单位，不是 {day} 开标时的中选单位。")
+                if fits:
+                    message = _(
+                        "「{name}」的施工单位，写着 {day} 开标时的中选单位，括号里又像是说由别人施工。"
+                    )
                 yield self.flag(
                     [row, tenders[-1]],
                     row.number("合同价") or tenders[-1].number("中选价"),
                     message.format(name=project.name, day=day) + project.link_note,
                     day=row.day("开工日"),
                     is_dated=bool(row.day("开工日")),
-                    is_likely=project.is_likely,
+                    is_likely=project.is_likely or bool(fits),
                 )
 
 

@@ -74,6 +74,7 @@ class Reference(NamedTuple):
 def with_digits(text: str) -> str:
     """Return ``text`` plain, with years, months, days and numbers in figures: 三月十日 gives 3月10日."""
     text = SPELT_YEAR.sub(lambda year: year[0].translate(_DIGITS), plain(_APART.sub(",", text)))
+    text = text.replace("月廿", "月二十").replace("月卅", "月三十")
     return _SPELT.sub(lambda number: f"{read_sum(f'{number[0]}元') or 0:.0f}", _JANUARY.sub("1", text))
 
 

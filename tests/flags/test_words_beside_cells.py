@@ -1,0 +1,132 @@
+"""What stands beside a name, a day or a quantity counts, and a flag says what it inferred."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.meetings.undecided import MeetingNotOnRecord, MeetingOnOtherMatter
+from generator._internal.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.officers.taken_money import OfficerDebtor
+from generator._internal.flags.payments.repeats import PaidAgain
+from generator._internal.flags.works.auction_ends import LetToOther
+from generator._internal.flags.works.tenders import BuilderNotWinner
+from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.entries import booked, said
+from tests.support.flags.officers import roster
+from tests.support.flags.registers import meeting, table, tender
+
+ROAD = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "开标日": "2026-06-03"}
+HILL = {"标的": "后山荒坡", "承包方": "罗大勇", "数量": 1, "计量单位": "处", "年租金": 1500}
+HILL |= {"签订日": "2026-07-01", "开始日": "2026-07-01", "到期日": "2066-06-30"}
+JULY = meeting("2026-07-10", "停水", "同意停水一天。") | meeting("2026-07-28", "防汛", "同意轮流值班。")
+
+
+@pytest.mark.parametrize(
+    ("aside", "expected"),
+    [
+        ("转罗大勇班组", ["flag 126000"]),
+        ("转包给宏达建筑公司", ["flag 126000"]),
+        ("实际施工：宏达建筑公司", ["flag 126000"]),
+        ("罗大勇", ["note 126000"]),
+        ("不得转包", ["note 126000"]),
+        ("中选单位", []),
+    ],
+)
+def test_a_name_in_brackets_does_not_pass_as_the_winning_builder(tmp_path, aside, expected):
+    files = tender() | table("projects/2026", ROAD | {"施工单位": f"川水建筑队（{aside}）"})
+
+    assert said(BuilderNotWinner(), books_of(tmp_path, files)) == expected
+
+
+def test_a_name_in_brackets_does_not_pass_as_the_winning_tenant(tmp_path):
+    cells = {"项目": "六组鱼塘发包", "方式": "竞价", "控制价": 15000, "评选办法": "价高者得"}
+    pond = {"标的": "六组鱼塘", "承包方": "韩老四（转马老六）", "签订日": "2026-06-10", "年租金": 24000}
+    files = tender("韩老四,24000,合格", "马老六,15200,合格", **cells) | table("contracts/2026", pond)
+
+    assert said(LetToOther(), books_of(tmp_path, files)) == ["note 24000"]
+
+
+def test_a_meeting_cited_by_its_month_is_not_said_to_be_cited_by_its_day(tmp_path):
+    books = books_of(tmp_path, JULY | ledger("2026-08-12,购景观石,其他支出,,28600,7月村民代表会议"))
+
+    [flag] = MeetingOnOtherMatter().find(books)
+
+    assert "2026-07-10、2026-07-28" in flag.message and "写到了" not in flag.message
+
+
+@pytest.mark.parametrize("day", ["七月廿九日", "七月卅日", "7月卅一号"])
+def test_a_day_in_old_numerals_is_a_day(tmp_path, day):
+    books = books_of(tmp_path, JULY | ledger(f"2026-08-12,购景观石,其他支出,,28600,{day}村民代表会议"))
+
+    assert said(MeetingNotOnRecord(), books) == ["flag 28600"]
+
+
+@pytest.mark.parametrize(
+    ("cells", "register", "is_asked"),
+    [
+        ({"标的": "后山荒坡 1164 亩"}, {}, True),
+        ({"备注": "共 1164 亩，种油茶"}, {}, True),
+        ({}, table("resources/2026", {"名称": "后山荒坡", "种类": "四荒地", "面积": 1164}), True),
+        ({"备注": "挨着 1164 亩林场"}, {}, False),
+        ({}, {}, False),
+    ],
+)
+def test_land_let_by_the_piece_is_measured_by_the_area_on_record(tmp_path, cells, register, is_asked):
+    books = books_of(tmp_path, ledger() | register | table("contracts/2026", HILL | cells))
+
+    [found] = LongCheapLease().find(books)
+
+    assert "面积 1,164 亩是从" in found.message if is_asked else "没有写面积" in found.reason
+
+
+def test_a_pond_let_by_the_piece_is_compared_with_those_let_by_area(tmp_path):
+    others = ({"标的": f"{group}组鱼塘", "数量": 5, "计量单位": "亩", "年租金": 4000} for group in "一二")
+    pond = {"标的": "五组鱼塘（20 亩）", "数量": 1, "计量单位": "口", "年租金": 3000}
+    books = books_of(tmp_path, table("contracts/2026", pond, *others, 承包方="罗大勇"))
+
+    [flag] = LowRent().find(books)
+
+    assert flag.amount == 13000 and flag.is_likely and "面积 20 亩是从" in flag.message
+
+
+def test_a_new_monthly_post_that_the_roster_cannot_count_is_named(tmp_path):
+    usual = {"人数": 2, "标准": 1500, "计算单位": "月", "数量": 3, "发放金额": 9000}
+    before = table("cadre_pay/2026Q2", {"岗位": "网格员"}, **usual)
+    now = table("cadre_pay/2026Q3", {"岗位": "网格员"}, {"岗位": "综合治理专干"}, **usual)
+
+    assert said(MoreOfficersPaid(), books_of(tmp_path, roster() | before | now)) == ["note 9000"]
+
+
+def test_a_crew_named_after_a_payee_may_be_that_payee(tmp_path):
+    books = booked(
+        tmp_path,
+        {},
+        "2026-07-12,五组水渠维修,维修养护,,4370,罗大勇",
+        "2026-09-05,第五村民小组灌溉沟整治工料,公益事业,,4370,大勇施工队",
+    )
+
+    assert said(PaidAgain(), books) == ["flag 4370"]
+
+
+def test_a_crew_named_after_the_officer_in_its_remark_is_asked_about(tmp_path):
+    files = roster() | table("projects/2026", ROAD | {"施工单位": "青松工程队", "备注": "负责人甲青松"})
+
+    assert said(OfficerBuilder(), books_of(tmp_path, files, private={})) == ["flag 126000"]
+
+
+def test_the_chairman_of_the_villages_cooperative_is_an_officer(tmp_path):
+    books = booked(tmp_path, roster(), "2026-03-12,暂借周转款,其他支出,,4800,本社理事长")
+
+    assert said(OfficerDebtor(), books) == ["flag 4800"]
+
+
+@pytest.mark.parametrize(("words", "count"), [("年底卖鱼后再交", 0), (" 9 月底再交", 1)])
+def test_leave_to_pay_later_defers_a_rent_until_then(tmp_path, words, count):
+    pond = {"标的": "五组鱼塘", "承包方": "吴兵", "约定付款日": "2026-03-31", "已收": 0}
+    pond |= dict.fromkeys(("年租金", "本年应收", "欠收"), 7200)
+    minutes = meeting("2026-04-10", "鱼塘承包费", f"吴兵今年的承包费 7200 元，同意他{words}。")
+
+    assert len(raised(UnpaidRent(), books_of(tmp_path, minutes | table("contracts/2026", pond)))) == count
