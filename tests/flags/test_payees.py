@@ -75,7 +75,8 @@ def test_a_payout_that_the_land_table_states_is_no_baseless_round_sum(tmp_path, 
     ("words", "expected"),
     [
         *((words, ["flag 27200"]) for words in ("垃圾清运车", "保洁工具款")),
-        *((words, ["note 27200"]) for words in ("垃圾清运", "垃圾清运费", "清运垃圾", "保洁服务费")),
+        *((words, ["flag 27200"]) for words in ("垃圾清运", "垃圾清运费", "清运垃圾")),
+        ("保洁服务费", ["note 27200"]),
     ],
 )
 def test_a_word_for_a_running_cost_excuses_only_if_it_is_what_is_bought(tmp_path, words, expected):

@@ -41,7 +41,7 @@ CASES = {
     "one sum to two payees": (PaidAgain, [LAMPS, "2026-05-22,购会议桌,办公费,,4600,家具店"], []),
     "parts called a service": (
         SplitSpending,
-        to_shop("淤泥清运", 9400, "03-03", "03-04", "03-05"),
+        to_shop("河道保洁", 9400, "03-03", "03-04", "03-05"),
         ["note 28203"],
     ),
     "many small parts": (

@@ -153,6 +153,6 @@ def _finder(names: Collection[str]) -> Callable[[str], Iterator[str]]:
 
 
 def _names(party: str) -> list[str]:
-    """Return how a summary may write a party: in full, or as 顺发建筑 of 试验县顺发建筑工程公司."""
+    """Return how a summary may write a party: in full, or as 顺发建筑 or 付顺发 of 试验县顺发建筑工程公司."""
     _town, own, trade = firm_of(party)
-    return [name for name in (party_of(party), own + trade[:2]) if len(name) > 1]
+    return [name for name in (party_of(party), own + trade[:2], trade and f"付{own}") if len(name) > 1]

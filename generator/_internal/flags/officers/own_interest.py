@@ -196,15 +196,20 @@ def _remarked(books: Books) -> Iterator[tuple[Row, Decimal | None]]:
             yield row, row.number("合同价")
 
 
+def _party_of_row(books: Books, row: Row, party: str, day: date) -> Mention | None:
+    """Return the officer whom ``party`` names, also by his given name if the row's remark has it in full."""
+    remarked = mention_in(books, row.text("备注"), day, is_party=True)
+    owner = remarked if remarked and remarked.person and remarked.person[-2:] in party else None
+    return mention_in(books, party, day, is_party=True) or owner
+
+
 def _awards(books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Job]:
     projects = newest_rows(books, "projects")
     for row in (*projects, *books.rows("tenders")):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         amounts = (row.number(name) for name in ("结算价", "合同价", "中选价", "已付", "预算"))
         party, amount = row.text("施工单位") or row.text("中选单位"), next(filter(None, amounts), Decimal(0))
-        remarked = mention_in(books, row.text("备注"), day, is_party=True)
-        owner = remarked if remarked and remarked.person and remarked.person[-2:] in party else None
-        if mention := mention_in(books, party, day, is_party=True) or owner:
+        if mention := _party_of_row(books, row, party, day):
             yield _Job(mention, row, day, amount, row.text("项目"), row.text("项目号"))
         elif may_name_officer(books, party, day):
             within.append((row, amount))
@@ -224,7 +229,7 @@ class OfficerTenant(RedFlag):
         "金额是年租金，没有写的用合同总额。"
         "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
         "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
-        "承包方的字号里有交租金的那位干部的名字的，也问。"
+        "承包方的字号里有交租金的或备注写到的那位干部的名字的，也问。"
         "只在备注里写到村干部的（如转包），也列为没有比对；私下转包的查不出来。"
         "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "用亲属或不带姓名的字号承包的，查不出来。"
@@ -244,7 +249,7 @@ class OfficerTenant(RedFlag):
         for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
             is_declared = row.text("关系") not in ("", "无")
-            mention = None if is_declared else mention_in(books, row.text("承包方"), day, is_party=True)
+            mention = None if is_declared else _party_of_row(books, row, row.text("承包方"), day)
             rent = row.number("年租金") or row.number("合同总额")
             paid = [] if mention or is_declared else payers.get((row.text("合同号"), row.text("标的")), [])
             shown = min(row.resource.period.end, books.as_of)

@@ -45,6 +45,7 @@ POST = lazy_regex(
     "(?<![老任休])干部|两委|三职|班子|书记|支书|主任|主席|委员(?!会)|会计|出纳|文书|报账员|组长|连长|工作人员"
 )
 _BOUGHT = lazy_regex("[购买](?!电|服务)|设备|工程|安装")
+_FOR_A_JOB = lazy_regex("租金|清运")
 _COMES_WITH = lazy_regex(r"(?:[料款材]费?[及和、加]|含)\w{0,4}$")
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 # A service is what is bought only where no thing follows it: 清运费, not 清运车.
@@ -83,6 +84,23 @@ def is_running_cost(entry: LedgerEntry) -> bool:
 def is_routine(entry: LedgerEntry) -> bool:
     """Return whether ``entry`` is pay or a running cost, and so no further part of a purchase."""
     return entry.category in PAY or is_running_cost(entry)
+
+
+def recurs(books: Books, entry: LedgerEntry) -> bool:
+    """Return whether ``entry`` is routine; hire and haulage, which a job has too, must show that they are."""
+    if entry.category in PAY or not _FOR_A_JOB.search(entry.summary):
+        return is_routine(entry)
+    names_period = not marks_of(entry.summary).keys().isdisjoint(("month", "quarter", "season", "year"))
+    months = books.once(_hired_in).get(subject_of(entry.summary), ())
+    return is_routine(entry) and (names_period or len(months) >= min(REGULAR_MONTHS - 1, len(books.months)))
+
+
+def _hired_in(books: Books) -> dict[str, set[tuple[int, int]]]:
+    """Return the months in which each kind of hire or haulage was paid."""
+    months: dict[str, set[tuple[int, int]]] = {}
+    for entry in (one for one in books.payments if _FOR_A_JOB.search(one.summary)):
+        months.setdefault(subject_of(entry.summary), set()).add((entry.day.year, entry.day.month))
+    return months
 
 
 def overlap(first: str, second: str) -> float:

@@ -127,6 +127,8 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
                 if odd[-1].entry and is_counted(books, digest):
                     amount = min(amount, books.once(excesses).get(odd[-1].entry, amount))
                 message = _("同一张票据附在 {count} 行上，看不出是同一笔款分次付的。").format(count=len(uses))
+                if _ACKNOWLEDGES.search(uses[0].receipt.caption):
+                    message += _("按说明它是收据、收条或回单，只证明一次收款，写着期次也要问。")
                 message += _("见{rows}。").format(rows=title_of_rows(rows))
                 yield self.flag(rows, amount or None, message, subject=digest)
 
@@ -256,6 +258,7 @@ class NoReceipt(RedFlag):
         "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，列为没有比对。"
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
+        "附了的不到三分之二、但不少于一半的，没有附的较小的支出列为没有比对。"
         "「最近」是指 60 天内，只有一笔的是 14 天内。"
         "别的月份也付的小额水电费、话费、网费和银行的收费，列为没有比对。"
         "只附了照片、合同、清单、回单之类的（看说明的字面），算没有附；当月多数都是这样的，列为没有比对。"
@@ -276,6 +279,7 @@ class NoReceipt(RedFlag):
         backed = books.once(_backed)
         excused: list[tuple[Row, Decimal]] = []
         papered: list[tuple[Row, Decimal]] = []
+        many: list[tuple[Row, Decimal]] = []
         bills: list[tuple[Row, Decimal]] = []
         for period, entries in groupby(books.payments if backed else (), key=lambda e: e.row.resource.period):
             month = list(entries)
@@ -293,6 +297,8 @@ class NoReceipt(RedFlag):
             else:
                 papered += ((entry.row, entry.amount) for entry in unbilled)
             if len(having) < 2 * max(len(lacking) - 1, 1):
+                if 1 < len(lacking) <= len(having):
+                    many += ((e.row, e.amount) for e in lacking if e.amount <= self.large)
                 having, lacking = ([e for e in one if e.amount > self.large] for one in (having, lacking))
                 if not having or len(lacking) > len(having):
                     continue
@@ -332,6 +338,8 @@ class NoReceipt(RedFlag):
                 )
         reason = _("有的支出没有附票据，摘要写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
         yield from self.unproved(books, reason, excused)
+        reason = _("有的月份，没有附票据的支出不少，但不比附了的多，看不出是不是还没有扫描。")
+        yield from self.unproved(books, reason, many)
         reason = _("有的支出附的文件，按说明是白条、照片、合同、清单之类，看不出有没有发票或收据。")
         yield from self.unproved(books, reason, papered)
         reason = _("有的小额支出没有附票据，摘要写着水电费、话费之类，别的月份也付过。")

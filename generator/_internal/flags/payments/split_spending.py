@@ -30,10 +30,10 @@ from generator._internal.flags.payments.likeness import (
     NEIGHBOURS,
     is_decided,
     is_on_a_project,
-    is_routine,
     marked_apart,
     overlap,
     payee_groups,
+    recurs,
     same_payee,
     spelling_note,
     total_of,
@@ -85,6 +85,7 @@ class SplitSpending(RedFlag):
         "cunwu export 写出的 split_spending.sql 用县里的限额（没有定的用 {lower_line} 元），只按类别粗查。"
         "只凭字面就不查的：摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，"
         "和各笔写着不同月份、季度、节日的。"
+        "其中租金、清运要写着期间，或者三个月都有同样的摘要，才不查。"
         "不到四成、不少于 1000 元的一笔，和这样的一笔付给同一个收款方，"
         "相隔不过 3 天（摘要相近的，14 天）的，也算。"
         "提出以后，前后 14 天内同一收款方或同样摘要的小额支出都算进合计；"
@@ -95,7 +96,7 @@ class SplitSpending(RedFlag):
         "按上面不查的，14 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
         "又没有写不同月份、对不上别的表的，列为没有比对。"
         "一年内付给同一个收款方（不知道的，看摘要是否相同）三笔以上、每笔都在限额的八成到十成之间的，"
-        "不论相隔多久，同样列出；报酬和按月的开支除外。"
+        "不论相隔多久，同样列出；报酬和上面只凭字面就不查的除外。"
         "可能是把租金或处置收入冲回的支出不算，列在那笔收入的没有比对里。"
         "一笔支出冲销或退回了 1000 元以上（只看最大的 48 笔），一年内同一收款方或摘要相近的几笔较小的支出"
         "加起来正好是这个数，或者两个数都超过限额的，也列为没有比对。"
@@ -193,7 +194,7 @@ class SplitSpending(RedFlag):
         for entry in books.payments:
             if (
                 least <= entry.amount
-                and self._may_be_part(entry)
+                and self._may_be_part(books, entry)
                 and entry not in books.once(repaid_advances)
                 and not may_undo_proceeds(books, entry)
             ):
@@ -226,7 +227,7 @@ class SplitSpending(RedFlag):
                 entry
                 for entry in payments_around(books, group, _SOON)
                 if entry not in taken
-                and self._may_be_part(entry)
+                and self._may_be_part(books, entry)
                 and any(marked_apart(one.summary, entry.summary) <= {"part", "day"} for one in group)
                 and not is_on_a_project(books, entry, entry.amount)
             ]
@@ -272,8 +273,8 @@ class SplitSpending(RedFlag):
             is_likely=bool(doubt),
         )
 
-    def _may_be_part(self, entry: LedgerEntry) -> bool:
-        return entry.amount <= self.large_expense and not is_routine(entry)
+    def _may_be_part(self, books: Books, entry: LedgerEntry) -> bool:
+        return entry.amount <= self.large_expense and not recurs(books, entry)
 
     def _with_rest(self, books: Books, entry: LedgerEntry, taken: set[LedgerEntry]) -> list[LedgerEntry]:
         """Return ``entry`` and its payee's smaller payments of those days, if together they are a split."""
@@ -284,7 +285,7 @@ class SplitSpending(RedFlag):
             and one not in taken
             and abs((one.day - entry.day).days)
             <= (_SOON if are_alike(one.summary, entry.summary) else _AT_ONCE)
-            and self._may_be_part(one)
+            and self._may_be_part(books, one)
             and self._belongs(books, entry, one)
         ]
         group = sorted((entry, *rest), key=in_order)
@@ -350,7 +351,7 @@ def _spread(books: Books, line: Decimal) -> Iterator[list[LedgerEntry]]:
     """Yield the payments just under ``line`` that come three in a year, to one payee or on one subject."""
     series: dict[object, list[LedgerEntry]] = {}
     for one in books.payments:
-        if line * _JUST_UNDER <= one.amount <= line and not is_routine(one):
+        if line * _JUST_UNDER <= one.amount <= line and not recurs(books, one):
             payee = parties_of(books, one).payee
             key = books.once(payee_groups).get(payee, payee) if payee else (subject_of(one.summary),)
             series.setdefault(key, []).append(one)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.newest_rows import NO_PARTY, newest_rows
 from generator._internal.checks.books.phrases.tender_sides import BOUGHT, hints_at_letting, said_to_let
 from generator._internal.checks.books.rows import Row
-from generator._internal.checks.books.sameness import party_groups
+from generator._internal.checks.books.sameness import party_groups, same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import (
     are_alike,
@@ -30,7 +30,7 @@ _AFTER_LEADER = lazy_regex(r"(?<=..)(?:(?:施工|劳务|[泥瓦木]工)?班组|�
 
 @dataclass(slots=True, eq=False)
 class Project:
-    """A project's newest row and its tenders, oldest first; ``is_likely`` if only name or day joins one.
+    """A project's newest row and its tenders, oldest first; ``is_likely`` if no key joins one.
 
     It ``is_by_day_alone`` if its tender was opened on its day, but under the name of another thing.
     """
@@ -60,11 +60,15 @@ class Project:
     @property
     def link_note(self) -> str:
         """Return the sentence that says so if the link to a tender is only likely."""
-        return _("招标记录是按项目名称或开标日对上的，可能不是同一项工程。") if self.is_likely else ""
+        return (
+            _("招标记录是按项目名称、开标日或者单位和价款对上的，可能不是同一项工程。")
+            if self.is_likely
+            else ""
+        )
 
 
 def projects_of(books: Books) -> Sequence[Project]:
-    """Return the projects. A tender belongs to one by 项目号, else by 开标日, else by its name."""
+    """Return the projects. A tender belongs to one by 项目号, else by 开标日, else by name, else by price."""
     projects = [Project(row) for row in newest_rows(books, "projects")]
     known: dict[tuple[str, str], list[Project]] = {}
     for project in projects:
@@ -73,6 +77,7 @@ def projects_of(books: Books) -> Sequence[Project]:
                 known.setdefault((column, project.row.text(column)), []).append(project)
         known.setdefault(("项目", subject_of(project.name)), []).append(project)
     by_day_alone: list[tuple[Project, Row]] = []
+    unjoined: list[Row] = []
     for tender in books.rows("tenders"):
         name, day = tender.text("项目"), tender.resource.period.end
         key = tender.text("项目号") or next((key for _word, key in books.citations(name)), "")
@@ -96,11 +101,33 @@ def projects_of(books: Books) -> Sequence[Project]:
             else:
                 project.tenders.append(tender)
                 project.is_likely |= not declared
+        elif not key:
+            unjoined.append(tender)
     # Offers for several things may be opened on one day.
     for project, tender in [one for one in by_day_alone if not one[0].tenders]:
         project.tenders.append(tender)
         project.is_likely = project.is_by_day_alone = True
+    _join_by_price(projects, unjoined)
     return projects
+
+
+def _join_by_price(projects: Sequence[Project], tenders: Sequence[Row]) -> None:
+    """Give each tender to the only project without one that has its winner, price and time."""
+    by_price: dict[object, list[Project]] = {}
+    for project in (one for one in projects if one.row.number("合同价")):
+        by_price.setdefault(project.row.number("合同价"), []).append(project)
+    for tender in tenders:
+        found = [
+            one
+            for one in by_price.get(tender.number("中选价"), ())
+            if not one.tenders
+            and same_party(one.builder, tender.text("中选单位"))
+            and not are_apart(one.name, tender.text("项目"))
+            and abs(((one.opened or one.row.resource.period.end) - tender.resource.period.end).days) < 366
+        ]
+        if len(found) == 1:
+            found[0].tenders.append(tender)
+            found[0].is_likely = True
 
 
 def firm_name(name: str) -> str:

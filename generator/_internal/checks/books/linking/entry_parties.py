@@ -30,6 +30,7 @@ from generator._internal.checks.books.wording import (
 from generator._internal.system.lazy_regex import lazy_regex
 
 COST_OF_WORKS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
+BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
 _MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
@@ -64,6 +65,9 @@ class EntryParties:
         if stated.kind is kinds.WORKS:
             _town, own, trade = firm_of(party)
             party = own + trade[:2]
+            # The own part alone may be a place's name.
+            if trade and f"付{own}" in entry.summary and BALANCE.search(entry.summary):
+                return True
         text = plain(entry.summary + entry.remark + self.payee(entry))
         return len(party) > 1 and (party in text or _TOWN.sub("", plain(stated.party)) in text)
 

@@ -23,7 +23,7 @@ from generator._internal.checks.books.linking.entry_fit import (
     name_share,
     share_a_word,
 )
-from generator._internal.checks.books.linking.entry_parties import COST_OF_WORKS, EntryParties
+from generator._internal.checks.books.linking.entry_parties import BALANCE, COST_OF_WORKS, EntryParties
 from generator._internal.checks.books.linking.left_words import left_words
 from generator._internal.checks.books.linking.links import Link, claim_of
 from generator._internal.checks.books.other_money import is_mixed, most_towards, other_part
@@ -46,7 +46,6 @@ from generator._internal.checks.books.wording import (
     plain,
     share_named,
 )
-from generator._internal.system.lazy_regex import lazy_regex
 
 # These tables show money again that another may show too, so each has the whole ledger to itself.
 _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", "receivables", "debts"})
@@ -54,7 +53,6 @@ _REPEATING = frozenset({"relief_funds", "operating_funds", "assist_government", 
 _OFTEN_ALIKE = (kinds.RENT, kinds.GRANT, kinds.SALE, kinds.RECEIVABLE)
 # A refund that was taken off an entry is none of these, though it may well settle a debt.
 _NEVER_REFUNDS = (kinds.COMPENSATION, kinds.GRANT, kinds.RUNNING_COSTS, kinds.GIFT, kinds.DIVIDEND)
-_BALANCE = lazy_regex("[尾余]款|进度款|结算款")
 # How many entries that share a word or an amount are compared with one row.
 _MOST_CANDIDATES = 40
 _DAY = attrgetter("day")
@@ -462,7 +460,7 @@ class _Linker:
         is_cited = bool(re.search(r"\d", meeting)) and meeting in plain(entry.remark)
         is_price = not is_side_cost(stated, entry)
         if self._is_unclaimed(stated, entry) and (
-            (is_builder and (is_cited or (is_price and (is_at_place or _BALANCE.search(text)))))
+            (is_builder and (is_cited or (is_price and (is_at_place or BALANCE.search(text)))))
             or (is_cited and is_works and is_price and (is_at_place or share > 0.3))
         ):
             return True

@@ -1,0 +1,84 @@
+"""A shortened name, a renamed tender or an everyday word does not hide a trace."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.officers.own_interest import OfficerTenant
+from generator._internal.flags.officers.taken_money import OfficerDebtor
+from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.flags.works.tenders import StartBeforeTender
+from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.entries import booked, said
+from tests.support.flags.officers import roster
+from tests.support.flags.registers import table, tender
+
+
+@pytest.mark.parametrize(
+    ("payments", "expected"),
+    [
+        (["07-02,广场渣土清运", "07-22,广场挖机租金", "08-13,广场水电安装"], ["flag 14400"]),
+        (["03-02,广场渣土清运", "05-22,广场挖机租金", "08-13,广场水电安装"], ["note 14400"]),
+        (["06-02,垃圾清运费", "07-02,垃圾清运费", "08-02,垃圾清运费"], []),
+    ],
+)
+def test_hire_and_haulage_are_running_costs_only_where_they_recur(tmp_path, payments, expected):
+    entries = (f"2026-{one},公益事业,,{4700 + 100 * at},宏达建材店" for at, one in enumerate(payments))
+
+    assert said(SplitSpending(), booked(tmp_path, {}, *entries)) == expected
+
+
+@pytest.mark.parametrize(("summary", "found"), [("付宏达五社挡土墙尾款", "flag"), ("付宏达挖机费", "note")])
+def test_a_builder_is_known_by_its_own_name_alone(tmp_path, summary, found):
+    wall = {"项目": "五组堡坎", "施工单位": "宏达建筑队", "开工日": "2026-07-05"}
+    wall |= dict.fromkeys(("预算", "合同价", "结算价", "已付"), 30000)
+    paid = "2026-09-03,付五组堡坎工程款（项目 2020-01）,工程建设,,30000,"
+    books = booked(tmp_path, table("projects/2026", wall), paid, f"2026-09-23,{summary},维修养护,,4650,")
+
+    assert said(ProjectOverpaid(), books) == [f"{found} 4650"]
+
+
+@pytest.mark.parametrize(("name", "count"), [("三社通组公路", 1), ("五组水池", 0)])
+def test_a_tender_under_another_name_is_found_by_winner_and_price(tmp_path, name, count):
+    road = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "施工单位": "川水建筑队"}
+    files = tender(项目=name) | table("projects/2026", road | {"开工日": "2026-05-10"})
+
+    assert len(raised(StartBeforeTender(), books_of(tmp_path, files))) == count
+
+
+def test_a_farm_named_after_the_officer_in_its_remark_is_asked_about(tmp_path):
+    pond = {"标的": "鱼塘", "承包方": "青松家庭农场", "年租金": 4000, "备注": "经营者甲青松"}
+    books = books_of(tmp_path, roster() | table("contracts/2026", pond), private={})
+
+    assert said(OfficerTenant(), books) == ["flag 4000"]
+
+
+def test_an_officers_given_name_after_his_group_is_listed(tmp_path):
+    books = booked(tmp_path, roster(), "2026-03-12,暂借周转款,其他支出,,4800,一组青松")
+
+    assert said(OfficerDebtor(), books) == ["note 4800"]
+
+
+def test_many_missing_receipts_do_not_silence_the_rule(tmp_path):
+    backed = (f"2026-03-0{at},购水泥,维修养护,,900,,发票 sha256:{str(at) * 64}" for at in range(1, 6))
+    bare = (f"2026-03-1{at},购砂石,维修养护,,950" for at in range(4))
+
+    assert said(NoReceipt(), books_of(tmp_path, ledger(*backed, *bare))) == ["note 3800"]
+
+
+def test_a_flag_says_why_instalments_do_not_explain_one_acknowledgement(tmp_path):
+    parts = (f"2026-0{at}-05,打印机第{at}期款,办公费,,1500,,收据 sha256:{'a' * 64}" for at in (1, 2))
+
+    [flag] = ReceiptTwice().find(books_of(tmp_path, ledger(*parts)))
+
+    assert "只证明一次收款" in flag.message
+
+
+@pytest.mark.parametrize(("summary", "count"), [("购天子2条", 1), ("购江小白1件", 1), ("天子山购毛巾2条", 0)])
+def test_a_brand_by_the_carton_is_tobacco_or_drink(tmp_path, summary, count):
+    books = books_of(tmp_path, ledger(f"2026-03-12,{summary},办公费,,1380"))
+
+    assert len(raised(Hospitality(), books)) == count
