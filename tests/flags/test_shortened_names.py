@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.unbooked import IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.perks import Hospitality
@@ -13,6 +14,7 @@ from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
+from tests.support.flags.money_tables import contracts
 from tests.support.flags.officers import roster
 from tests.support.flags.registers import table, tender
 
@@ -56,8 +58,9 @@ def test_a_farm_named_after_the_officer_in_its_remark_is_asked_about(tmp_path):
     assert said(OfficerTenant(), books) == ["flag 4000"]
 
 
-def test_an_officers_given_name_after_his_group_is_listed(tmp_path):
-    books = booked(tmp_path, roster(), "2026-03-12,暂借周转款,其他支出,,4800,一组青松")
+@pytest.mark.parametrize("payee", ["一组青松", "青松（一组）"])
+def test_an_officers_given_name_with_his_group_is_listed(tmp_path, payee):
+    books = booked(tmp_path, roster(), f"2026-03-12,暂借周转款,其他支出,,4800,{payee}")
 
     assert said(OfficerDebtor(), books) == ["note 4800"]
 
@@ -82,3 +85,34 @@ def test_a_brand_by_the_carton_is_tobacco_or_drink(tmp_path, summary, count):
     books = books_of(tmp_path, ledger(f"2026-03-12,{summary},办公费,,1380"))
 
     assert len(raised(Hospitality(), books)) == count
+
+
+@pytest.mark.parametrize(
+    ("thing", "summary", "is_told"),
+    [
+        ("秋粮烘干房", "收秋粮烘干机使用费", True),
+        ("秋粮烘干房", "收秋粮烘干费", True),
+        ("冷库", "收冷库车租金", True),
+        ("冷库", "收冷库租金", False),
+        ("秋粮烘干房", "收陶大山秋粮烘干室租金", False),
+    ],
+)
+def test_a_name_that_differs_by_one_character_proves_no_rent(tmp_path, thing, summary, is_told):
+    files = {"contracts/2026.csv": contracts(f"2024-04,{thing},陶大山,4200")}
+    books = books_of(tmp_path, files | ledger(f"2026-08-10,{summary},发包收入,4200,"))
+
+    assert [one.amount for one in IncomeNotBooked().examine(books)] == [4200] * is_told
+
+
+def test_a_firm_named_only_in_the_summaries_ties_the_parts_together(tmp_path):
+    parts = ("03,地砖", 4650), ("08,水泥河沙", 4380), ("12,路沿石", 4820)
+    entries = (f"2026-08-{words}（宏发建材）,维修养护,,{amount}" for words, amount in parts)
+
+    assert said(SplitSpending(), books_of(tmp_path, ledger(*entries))) == ["flag 13850"]
+
+
+def test_a_balance_paid_in_a_projects_group_is_listed(tmp_path):
+    works = table("projects/2026", {"项目": "四组饮水工程", "预算": 30000, "施工单位": "宏达建筑队"})
+    books = booked(tmp_path, works, "2026-07-19,4社自来水管道安装余款,维修养护,,4700,")
+
+    assert said(ProjectOverpaid(), books) == ["note 4700"]

@@ -6,10 +6,14 @@ import pytest
 
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import MeetingNotOnRecord, MeetingOnOtherMatter
+from generator._internal.flags.meetings.undecided import (
+    MeetingNotOnRecord,
+    MeetingOnOtherMatter,
+    NoMeetingNamed,
+)
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.officers.taken_money import OfficerDebtor
+from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
 from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.works.auction_ends import LetToOther
 from generator._internal.flags.works.tenders import BuilderNotWinner
@@ -130,3 +134,45 @@ def test_leave_to_pay_later_defers_a_rent_until_then(tmp_path, words, count):
     minutes = meeting("2026-04-10", "鱼塘承包费", f"吴兵今年的承包费 7200 元，同意他{words}。")
 
     assert len(raised(UnpaidRent(), books_of(tmp_path, minutes | table("contracts/2026", pond)))) == count
+
+
+def test_a_flag_says_that_it_chose_the_meeting_whose_sum_is_passed(tmp_path):
+    minutes = meeting("2026-06-26", "景观石", "同意购景观石 3000 元。")
+    books = books_of(tmp_path, minutes | ledger("2026-08-12,购景观石,其他支出,,28000,按四议两公开程序办理"))
+
+    [flag] = MeetingOnOtherMatter().find(books)
+
+    assert "这次会议是程序按字眼找的" in flag.message
+
+
+@pytest.mark.parametrize(
+    ("remark", "expected"),
+    [
+        ("经手人：甲青松 审批人：甲青松", ["flag 3260"]),
+        ("经办：甲青松；批准：甲青松", ["flag 3260"]),
+        ("经手人：乙山 审批人：甲青松", []),
+    ],
+)
+def test_handler_and_approver_may_be_named_in_the_remark(tmp_path, remark, expected):
+    files = roster() | ledger(f"2026-08-12,购水管,其他支出,,3260,{remark}")
+
+    assert said(HandlerApproves(), books_of(tmp_path, files, private={})) == expected
+
+
+def test_a_row_in_the_pay_table_does_not_hide_a_large_job(tmp_path):
+    row = {"岗位": "景观石", "人数": 2, "标准": 80, "计算单位": "工", "数量": 175, "发放金额": 28000}
+    files = JULY | table("cadre_pay/2026Q3", row) | ledger("2026-08-12,景观石用工,误工补贴,,28000")
+
+    assert said(NoMeetingNamed(), books_of(tmp_path, files)) == ["note 28000"]
+
+
+def test_a_deferral_of_old_debts_leaves_this_years_rent_due(tmp_path):
+    pond = {"标的": "五组鱼塘", "承包方": "吴兵", "约定付款日": "2026-03-31", "已收": 0}
+    pond |= dict.fromkeys(("年租金", "本年应收", "欠收"), 7200)
+    minutes = meeting("2026-07-28", "旧欠缓交", "两户承包户的旧欠 15200 元，同意缓到年底交。")
+    debts = ({"对方": f"{group}组承包户", "事由": f"2024 年{group}组果园承包费"} for group in "一二")
+    old = table("receivables/2025", *debts, 应收=7600, 已收=0, 尚欠=7600, 约定日="2026-01-31")
+
+    [flag] = UnpaidRent().find(books_of(tmp_path, minutes | old | table("contracts/2026", pond)))
+
+    assert (flag.amount, [row.item for row in flag.rows]) == (7200, ["contracts"])

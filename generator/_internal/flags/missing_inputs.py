@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator._internal.checks.books.officers import officers_of
-from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.parties import parties_of, signers_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import READERS, RENT
 from generator._internal.checks.books.village_books import Books
@@ -94,8 +94,7 @@ def _without_payee(books: Books) -> list[str]:
 
 
 def _without_approver(books: Books) -> list[str]:
-    named = ((one, parties_of(books, one)) for one in books.payments)
-    lacking = [one for one, parties in named if not (parties.handler and parties.approver)]
+    lacking = [one for one in books.payments if not all(signers_of(books, one))]
     if len(lacking) == len(books.payments):
         return [_("没有记下经办人和审批人，没有比对")]
     return _said_of(lacking, _("{count} 笔支出（共 {amount} 元）没有记下经办人或审批人，没有比对：{rows}。"))

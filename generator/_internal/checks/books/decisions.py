@@ -163,9 +163,15 @@ def _decision(
             return again, [found, again]
     elif found and found.state is DecisionState.OTHER_MATTER:
         read = read if is_named and not any(lacks_minutes(books, *span) for span in asked) else []
+    if found and found.day and not _is_cited(_meeting_of(books, found), spans):
+        found = found._replace(searched=(found.day,))
     if found and found.state is not DecisionState.OTHER_MATTER:
         return found, read
     return _undecided(books, found, held, day, spans, is_named=is_named), read
+
+
+def _is_cited(meeting: Meeting, spans: Sequence[tuple[date, date]]) -> bool:
+    return any((day, day) in spans for day in meeting.days)
 
 
 def _approvals(
@@ -232,11 +238,10 @@ def _undecided(
         return Decision(DecisionState.UNKNOWN)
     if not is_named:
         return Decision(DecisionState.NONE_NAMED)
-    cited = [one for one in held if any((own, own) in spans for own in one.days)]
     if exceeded is not None:
-        is_cited = any(one.row is exceeded.meeting for one in cited)
-        return exceeded._replace(searched=() if is_cited or not exceeded.day else (exceeded.day,))
+        return exceeded
     if spans and held:
+        cited = [one for one in held if _is_cited(one, spans)]
         named = cited[0] if cited else min(held, key=lambda one: one.row.resource.item.name != "meeting")
         searched = () if cited else tuple(dict.fromkeys(one.days[0] for one in held))
         sums = frozenset(sums_in("。".join(named.sentences), with_rates=False)) if named.sentences else None

@@ -22,6 +22,7 @@ _NAMED = lazy_regex(
 _SHORT_NAME = lazy_regex(
     r"(?:^|[付购向给(])(?![付购买])(\w{2}(?:建材|商贸))(?![款费等及和]|采?购|材料|运|\W|$)"
 )
+_IN_BRACKETS = lazy_regex(r"\((?![付购买含]|其他|部分|零星|[维装]修)(\w{2}(?:建材|商贸))\)")
 _BEFORE_NAME = lazy_regex(
     r"^(?:.*(?:[付给款费]|[向从](?=..)|(?<!收)购[买置入]?|\d[年月日][份度]?)|收[到取]?|转|报销|买|在)"
 )
@@ -122,7 +123,7 @@ def firms_named(summary: str) -> tuple[str, ...]:
     """Return the firms that a summary names anywhere."""
     text = plain(summary)
     if not has_legal_form(text):
-        return tuple(_SHORT_NAME.findall(text))
+        return (*_SHORT_NAME.findall(text), *_IN_BRACKETS.findall(text))
     found = ((_BEFORE_NAME.sub("", words), form) for words, form in _NAMED.findall(text))
     return tuple(name + form for name, form in found if len(name) > 1 and not _OCCASION.search(name))
 

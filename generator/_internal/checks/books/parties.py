@@ -19,8 +19,11 @@ from generator._internal.model.resource import Package
 from generator._internal.model.village import Township
 from generator._internal.records.party_file import Parties
 from generator._internal.records.village_file import read_township
+from generator._internal.system.lazy_regex import lazy_regex
 
 _NOBODY = Parties()
+_NAMES = r"(?:人?\s*[:：]|人)\s*((?:(?!经[手办]|审批|批准)[\w、])+)"
+_HANDLER, _APPROVER = lazy_regex(f"经[手办]{_NAMES}"), lazy_regex(f"(?:审批|批准){_NAMES}")
 
 
 def party_findings(package: Package) -> Iterator[Finding]:
@@ -44,6 +47,15 @@ def parties_of(books: Books, entry: LedgerEntry) -> Parties:
     """Return who is named beside ``entry``. These are personal values: no message may print them."""
     fitted = books.once(party_files).get(entry.row.resource.path) if books.package.parties else None
     return fitted.by_row.get(entry.row.index, _NOBODY) if fitted else _NOBODY
+
+
+def signers_of(books: Books, entry: LedgerEntry) -> tuple[str, str]:
+    """Return handler and approver; where one is not kept beside the row, as its remark names him."""
+    _payee, handler, approver = parties_of(books, entry)
+    if entry.remark:
+        handler = handler or "、".join(_HANDLER.findall(entry.remark))
+        approver = approver or "、".join(_APPROVER.findall(entry.remark))
+    return handler, approver
 
 
 def is_ours(books: Books, name: str) -> bool:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
+from generator._internal.checks.books.linking.entry_parties import BALANCE
 from generator._internal.checks.books.linking.links import Link
 from generator._internal.checks.books.other_money import is_other_nature
 from generator._internal.checks.books.phrases.dividend_words import may_be_dividend
@@ -16,6 +17,7 @@ from generator._internal.checks.books.phrases.entry_parts import interest_in
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.books.wording import places_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import lasting_name, quoted
 from generator._internal.flags.income.debt_payments import paid_beyond_debts, paid_to_others
@@ -162,7 +164,21 @@ class ProjectOverpaid(RedFlag):
         ]
         reason = _("记作工程建设的付款，看不出是工程表里哪一项的，没有算进去。")
         yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in loose])
-        yield from loose_money(self, books, (kinds.WORKS,), self.least, set(loose))
+        named, places = (
+            set(loose),
+            {one for row in books.rows("projects") for one in places_of(row.text("项目"))},
+        )
+        balances = [
+            entry
+            for entry in books.payments
+            if BALANCE.search(entry.summary)
+            and places & places_of(entry.summary)
+            and entry not in linked
+            and entry not in named
+        ]
+        reason = _("有的尾款、余款写着一项工程所在的组，看不出是不是那项工程的，没有算进去。")
+        yield from self.unproved(books, reason, [(entry.row, entry.amount) for entry in balances])
+        yield from loose_money(self, books, (kinds.WORKS,), self.least, named.union(balances))
 
     def _exceeded(self, books: Books, link: Link) -> tuple[str, Decimal] | None:
         """Return the column of a project's row that its payments exceed most, and its sum."""

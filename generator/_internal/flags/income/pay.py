@@ -30,7 +30,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 _LOST_TIME = lazy_regex("误工(?!餐)")
 _PAY = lazy_regex(
-    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|包干"
+    "报酬|工资|补[贴助]|津贴|奖(?![状品杯牌补])|绩效|[车油话]补|包干|工[日天][款费钱]"
     "|(?:通[讯信]|交通|话|手机|值[班守]|加班|辛苦|[降高]温|取暖|烤火|油料?|过节)等?费"
 )
 # The holder of a post who only passes the money on, and a room that is named after a post.

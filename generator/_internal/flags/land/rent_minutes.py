@@ -185,6 +185,8 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
     meant = [debt for debt in debts if EVERYBODY.search(passed) or debt in in_text]
     if not meant and _SEVERAL.search(passed) and sums_in("。".join(clauses.values()), with_rates=False):
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
+        old = [debt for debt in meant if not _is_rent_of(debt, meeting.days[0].year)]
+        meant = old if old and total_owed(old) in sums_in(passed) else meant
     meant = [debt for debt in meant if not _is_told_to_pay(debt, clauses_of(passed))]
     found = {}
     for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):
@@ -200,6 +202,10 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
         elif waived := "。".join(_waived(debt, said)):
             found[debt] = waived
     return found
+
+
+def _is_rent_of(debt: Debt, year: int) -> bool:
+    return is_contract(debt.row) and (debt.due or debt.row.resource.period.start).year >= year
 
 
 def _is_told_to_pay(debt: Debt, clauses: Sequence[str]) -> bool:

@@ -193,7 +193,10 @@ class _Undecided(RedFlag):
             said = _("写到了 {day} 的会议；程序只会对字眼，在记录里没有找到同意这件事的字句，请读原话。")
             return said.format(day=decision.day)
         said = _("比程序从 {day} 的会议记录里读到的 {limit} 元多。")
-        return said.format(day=decision.day, limit=money(decision.limit))
+        guess = _("有的支出没有读到写的是哪一天的会，这次会议是程序按字眼找的，可能说的是别的事。")
+        return said.format(day=decision.day, limit=money(decision.limit)) + (
+            guess if decision.searched else ""
+        )
 
 
 class _Decisions:
@@ -330,7 +333,7 @@ class _Decisions:
                 is_old_debt = is_owed and not (stated and _is_new_debt(stated))
                 if (
                     (is_running and _UPKEEP.search(text))
-                    or (is_pay and is_in_pay_table)
+                    or (is_pay and is_in_pay_table and entry.category == "干部报酬")
                     or is_old_debt
                     or is_share
                 ):
@@ -382,7 +385,7 @@ class NoMeetingNamed(_Undecided):
     rule = N_(
         "一笔支出超过 {large_expense} 元，没有写会议，此前两年到此后四个月的会议记录里也没有这件事。"
         "工程表里的一项工程，每笔都不超过这个数的，合在一起算。"
-        "不用另有决议的：有当期报酬表可比的报酬；三个月以上都有、不超过平常两倍的日常开支；"
+        "不用另有决议的：有当期报酬表可比的干部报酬；三个月以上都有、不超过平常两倍的日常开支；"
         "按方案发的分红；归还表里列着的债；兑付给农户、合计不超过「分配到户」的征地款。"
         "只是摘要写着工资、水电费、代发或月份的，和当期欠、当期还的，列为没有比对；只看类别不算。"
         "上缴此前三个月内代收的同一种钱、不超过代收的数的，也列为没有比对。"

@@ -33,6 +33,7 @@ _CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中
 _OVERSEES = lazy_regex("监督|验收|主持|组织|牵头")
 _GOES_TO = lazy_regex(f"(?:由|给|同意|[人方]是)[^,]{{0,4}}{_POST.pattern}")
 _PLACE = lazy_regex(r"^(?:\w{1,3}[县镇乡村]|[一二三四五六七八九十\d]+[组社])+(?=\w\w)")
+_OWN_GROUP = lazy_regex(r"^(\w\w)\s*[(（](\w{1,3}[组社])[)）]$")
 _NAME_OR_WORDS = lazy_regex(r"\w{4,}")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
@@ -97,7 +98,7 @@ def may_name_officer(books: Books, party: str, day: date) -> bool:
             or (len(officer.name) > 2 and _PLACE.sub("", words).startswith(officer.name[-2:]))
         )
         and (officer.serves(day) or officer.is_disputed(day))
-        for words in _NAME_OR_WORDS.findall(simplified(party))
+        for words in _NAME_OR_WORDS.findall(simplified(_OWN_GROUP.sub(r"\2\1", party)))
         for officer in officers_of(books)
     )
 

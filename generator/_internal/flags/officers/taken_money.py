@@ -13,7 +13,7 @@ from generator._internal.checks.books.officers import (
     officers_named,
     officers_of,
 )
-from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.parties import parties_of, signers_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import party_of, plain
@@ -182,6 +182,7 @@ class HandlerApproves(RedFlag):
         "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，只比字面。"
         "一格里含着另一格的名字、又没有名册上的第二个人的，写着「本人」「同上」的，和审批人看不出是谁的，列为没有比对。"
         "经办人或审批人空着的那几笔，列为没有比对。"
+        "备注里写着「经手人：……」「审批人：……」的，也算记下了。"
     )
     why = N_("自己经手、自己批准的钱，没有第二个人把关。")
     innocent = N_("同名的两个人；另有人在票据上签了字，表上没有写。")
@@ -192,15 +193,13 @@ class HandlerApproves(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag for each person and year; the largest payment comes first."""
-        if not books.package.parties:
-            return
         settled = {
             (a.entry.row.resource.path, a.entry.row.index) for a in books.once(advances_of) if a.left <= 0
         }
         found: dict[tuple[int, str], list[LedgerEntry]] = {}
         unsure: list[tuple[Row, Decimal]] = []
         for entry in books.payments:
-            _payee, handler, approver = parties_of(books, entry)
+            handler, approver = signers_of(books, entry)
             if not (handler and approver) or (entry.row.resource.path, entry.row.index) in settled:
                 continue
             handlers, approvers = (_persons(books, cell, entry.day) for cell in (handler, approver))

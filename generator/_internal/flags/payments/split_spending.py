@@ -9,6 +9,7 @@ from datetime import timedelta
 from decimal import Decimal
 from itertools import pairwise
 
+from generator._internal.checks.books.named_party import firms_named
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.readings import readings_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
@@ -75,7 +76,7 @@ class SplitSpending(RedFlag):
     title = N_("几笔都在限额以下，加起来超过")
     question = N_("这几笔是不是一件事拆开付的？")
     rule = N_(
-        "{days} 天内付给同一个收款方（不知道收款方的，看摘要是不是同一件事）几笔，"
+        "{days} 天内付给同一个收款方（不知道收款方的，看摘要是不是同一件事或同一家店）几笔，"
         "每笔在 {large_expense} 元的四成到十成之间，"
         "加起来超过。几段这样的日子有同一笔的，连成一条，头尾可以不止 {days} 天。"
         "只有两笔、又不都在八成以上的，"
@@ -318,7 +319,9 @@ class SplitSpending(RedFlag):
     def _belongs(self, books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
         ours, theirs, is_same = first.summary, second.summary, same_payee(books, first, second)
         shared = len((pairs_of(ours) & pairs_of(theirs)) - _COMMON)
-        if is_same is None:
+        if is_same is None and set(firms_named(ours)) & set(firms_named(theirs)):
+            is_same = True
+        elif is_same is None:
             is_close = min(first.amount, second.amount) >= self.large_expense * _JUST_UNDER
             is_soon = (second.day - first.day).days <= _SOON and first.category == second.category
             is_same = shared > 0 and (

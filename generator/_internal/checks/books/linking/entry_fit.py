@@ -101,3 +101,11 @@ def name_share(stated: StatedSum, entry: LedgerEntry) -> float:
     """Return how much of the row's name the entry repeats; less than all if it leaves out the row's place."""
     share = share_named(core_of(stated.name), core_of(entry.summary))
     return share if places_of(stated.name) <= places_of(entry.summary) else share * 0.9
+
+
+def has_name_to_end(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether an entry has a row's name; of a thing that is let, also the end that says what it is."""
+    has_end = stated.kind is not kinds.RENT or subject_of(stated.name)[-1:] in plain(
+        entry.summary + entry.remark
+    )
+    return has_end and has_name(stated, entry)

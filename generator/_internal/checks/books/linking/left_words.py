@@ -13,7 +13,7 @@ from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HIN
 from generator._internal.checks.books.phrases.other_names import has_party, party_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import StatedSum
-from generator._internal.checks.books.wording import plain, subject_of
+from generator._internal.checks.books.wording import party_of, plain, subject_of
 from generator._internal.system.lazy_regex import lazy_regex
 
 # How any money moves, through whom, when, and in which instalments.
@@ -65,7 +65,20 @@ def left_words(sums: Sequence[StatedSum], entry: LedgerEntry, payee: str) -> lis
     stretches = _unknown(text, plain("/".join(known)))
     if kind is kinds.WORKS and entry.category in kind.categories:
         return [one for one in stretches if _has_subject(INPUTS.sub("", one), kind)]
-    return [one for one in stretches if _has_subject(one, kind)]
+    if found := [one for one in stretches if _has_subject(one, kind)]:
+        return found
+    said = plain(entry.summary + entry.remark + payee)
+    signs = (plain(sign) for own in sums for sign in (party_of(own.party), *(own.key or ())[1:]) if sign)
+    return [] if any(sign in said for sign in signs) else _longer_names(text, sums, stretches)
+
+
+def _longer_names(text: str, sums: Sequence[StatedSum], stretches: Sequence[str]) -> list[str]:
+    """Return the words that go on by one character from a part of a row's name: 烘干机 beside 烘干房."""
+    left = {_subject(one, sums[0].kind) for one in stretches}
+    names = plain("/".join(one.name for one in sums))
+    return [
+        text[at - 2 : at + 1] for at in range(2, len(text)) if text[at] in left and text[at - 2 : at] in names
+    ]
 
 
 def _unknown(text: str, known: str) -> list[str]:
@@ -74,9 +87,13 @@ def _unknown(text: str, known: str) -> list[str]:
     for at in range(len(text) - 1):
         if (pair := text[at : at + 2]) in known and pair.isalpha():
             rest[at : at + 2] = "//"
-    return re.findall("[^/(),;、]{2,}", "".join(rest))
+    return re.findall("[^/(),;、]+", "".join(rest))
+
+
+def _has_subject(words: str, kind: kinds.Kind) -> bool:
+    return len(_subject(words, kind)) > 1
 
 
 @lru_cache(maxsize=8_192)
-def _has_subject(words: str, kind: kinds.Kind) -> bool:
-    return len(subject_of(_MOVING.sub("", _OWN_WORDS[kind].sub("", _KEY.sub("", words))))) > 1
+def _subject(words: str, kind: kinds.Kind) -> str:
+    return subject_of(_MOVING.sub("", _OWN_WORDS[kind].sub("", _KEY.sub("", words))))
