@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.income.unbooked import FundNotBooked
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.meetings.undecided import (
@@ -12,8 +13,9 @@ from generator._internal.flags.meetings.undecided import (
     NoMeetingNamed,
 )
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.flags.payments.receipts import NoReceipt
 from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.works.auction_ends import LetToOther
 from generator._internal.flags.works.tenders import BuilderNotWinner
@@ -150,6 +152,9 @@ def test_a_flag_says_that_it_chose_the_meeting_whose_sum_is_passed(tmp_path):
     [
         ("经手人：甲青松 审批人：甲青松", ["flag 3260"]),
         ("经办：甲青松；批准：甲青松", ["flag 3260"]),
+        ("经手人、审批人：甲青松", ["flag 3260"]),
+        ("甲青松经办；村主任签批", ["flag 3260"]),
+        ("甲青松经办；已报镇里审批", []),
         ("经手人：乙山 审批人：甲青松", []),
     ],
 )
@@ -173,6 +178,59 @@ def test_a_deferral_of_old_debts_leaves_this_years_rent_due(tmp_path):
     debts = ({"对方": f"{group}组承包户", "事由": f"2024 年{group}组果园承包费"} for group in "一二")
     old = table("receivables/2025", *debts, 应收=7600, 已收=0, 尚欠=7600, 约定日="2026-01-31")
 
-    [flag] = UnpaidRent().find(books_of(tmp_path, minutes | old | table("contracts/2026", pond)))
+    [flag] = UnpaidRent().find(books_of(tmp_path, ledger() | minutes | old | table("contracts/2026", pond)))
 
     assert (flag.amount, [row.item for row in flag.rows]) == (7200, ["contracts"])
+
+
+@pytest.mark.parametrize(
+    ("source", "is_shared", "expected"),
+    [("市烟草公司", False, ["note 13500"]), ("县委组织部", True, ["note 13500"]), ("清溪镇", True, [])],
+)
+def test_the_treasurys_money_does_not_prove_another_givers_grant(tmp_path, source, is_shared, expected):
+    usual = {"上期结转": 0, "使用": 13500, "结余": 0}
+    grant = {"资金名称": "办公经费", "来源": source, "指定用途": "办公", "收到": 13500, "用在哪里": "办公"}
+    running = {"经费项目": "办公经费", "来源": "财政", "计划拨付": 13500, "实际到账": 13500}
+    files = table("special_funds/2026Q3", grant, **usual) | ledger(
+        "2026-08-07,收镇财政拨办公经费,财政补助,13500,"
+    )
+    files |= table("operating_funds/2026Q3", running, **usual) if is_shared else {}
+
+    assert said(FundNotBooked(), books_of(tmp_path, files)) == expected
+
+
+@pytest.mark.parametrize(
+    ("tenant", "relation", "expected"),
+    [
+        ("甲青松", "村干部近亲属", ["flag 12000"]),
+        ("甲青松", "村干部", ["note 12000"]),
+        ("甲青松之弟", "村干部近亲属", ["note 12000"]),
+    ],
+)
+def test_a_declared_relation_without_a_meeting_does_not_pass(tmp_path, tenant, relation, expected):
+    pond = {"标的": "鱼塘", "承包方": tenant, "年租金": 12000, "关系": relation}
+    books = books_of(tmp_path, roster() | table("contracts/2026", pond), private={})
+
+    assert said(OfficerTenant(), books) == expected
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("购发给农户的垃圾桶,其他支出,,1980", ["flag 1980"]),
+        ("购打印机,办公费,,1980,农户无发票", ["note 1980"]),
+        ("向农户购竹竿,其他支出,,1980", []),
+    ],
+)
+def test_only_a_purchase_from_farmers_passes_without_a_receipt(tmp_path, words, expected):
+    backed = (f"2026-03-0{at},购水泥,维修养护,,900,,发票 sha256:{str(at) * 64}" for at in range(1, 4))
+
+    assert said(NoReceipt(), books_of(tmp_path, ledger(*backed, f"2026-03-12,{words}"))) == expected
+
+
+def test_a_flag_says_that_only_the_row_tells_of_a_new_name(tmp_path):
+    files = tender() | table("projects/2026", ROAD | {"施工单位": "长兴建设公司", "备注": "7月更名"})
+
+    [flag] = BuilderNotWinner().find(books_of(tmp_path, files))
+
+    assert "写着改名或放弃" in flag.message

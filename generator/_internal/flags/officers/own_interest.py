@@ -227,7 +227,8 @@ class OfficerTenant(RedFlag):
         "只说干部不得承包的，仍然要问。签在本届任职以前的也不算；但是上一届没有记录的，列为没有比对，"
         "其中书记、主任（多是连任）和欠着租金的，备注没有写是任职以前签的，仍然要问。"
         "金额是年租金，没有写的用合同总额。"
-        "「关系」写了别的，不论写的是什么都不问。一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
+        "写着近亲属、承包方却正是干部的姓名的，也问；其余写了关系的不问，其中「决议」空着的列为没有比对。"
+        "一份合同只看最新的一行；会议只看签订前两年到后 120 天的。"
         "交租金的人和村干部同名的：承包方没有写姓名（如「二组养殖户」）的也问，写着别人的列为没有比对。"
         "承包方的字号里有交租金的或备注写到的那位干部的名字的，也问。"
         "只在备注里写到村干部的（如转包），也列为没有比对；私下转包的查不出来。"
@@ -245,12 +246,15 @@ class OfficerTenant(RedFlag):
         """Yield a flag for each contract, on its latest row."""
         payers, handed_in = _officers_paying(books), list[tuple[Row, Decimal | None]]()
         remarked: list[tuple[Row, Decimal | None]] = []
+        unvoted: list[tuple[Row, Decimal | None]] = []
         within: list[tuple[Row, Decimal]] = []
         for row in newest_rows(books, "contracts"):
             day = row.day("签订日") or row.day("开始日") or min(row.resource.period.end, books.as_of)
-            is_declared = row.text("关系") not in ("", "无")
+            is_declared = _is_declared(books, row, day)
             mention = None if is_declared else _party_of_row(books, row, row.text("承包方"), day)
             rent = row.number("年租金") or row.number("合同总额")
+            if is_declared and not row.text("决议"):
+                unvoted.append((row, rent))
             paid = [] if mention or is_declared else payers.get((row.text("合同号"), row.text("标的")), [])
             shown = min(row.resource.period.end, books.as_of)
             if not (mention or is_declared) and mention_in(books, row.text("备注"), shown):
@@ -279,7 +283,16 @@ class OfficerTenant(RedFlag):
         yield from self.unproved(books, reason, handed_in)
         reason = _("有的合同的备注里有村干部的姓名或职务，看不出是不是转给了干部经营。")
         yield from self.unproved(books, reason, remarked)
+        reason = _("有的合同写明承包方是村干部或近亲属，「决议」却空着，不知道开会同意过没有。")
+        yield from self.unproved(books, reason, unvoted)
         yield from within_names(self, books, within)
+
+
+def _is_declared(books: Books, row: Row, day: date) -> bool:
+    """Return whether a contract states its tenant's relation; an officer is not his own relative."""
+    tenant = party_of(row.text("承包方"))
+    is_himself = any(one.name == tenant and one.serves(day) for one in officers_of(books))
+    return row.text("关系") not in ("", "无") and not (is_himself and "亲属" in row.text("关系"))
 
 
 def _may_be_tenant(payer: Mention, tenant: str) -> bool:

@@ -48,6 +48,9 @@ _THING = lazy_regex(r"(?![款金费第到]|支出)[\u4e00-\u9fff]{2}")
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
 _HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
+_FOR_THEM = lazy_regex(
+    r"(?:[发送分]给|[为替帮])(?:农户|村民)(?=的[^补奖慰工]|代?[购买])|(?<=[购买])(?:农户|村民)用"
+)
 _UTILITY = affirmed(
     "电费|水费|话费|燃气费|宽带|网络?费|通[讯信]费|短信(?:服务)?费|账户\\w{0,2}费|网银\\w{0,2}费"
 )
@@ -255,7 +258,7 @@ class NoReceipt(RedFlag):
         "付的是什么、付给谁，只看摘要的字面（小额的也看备注），不另行核对："
         "写着手续费、分红、预支的也不算，为这些事买东西的照样算；写着工资、保洁的，收款方记的是商店、公司才算。"
         "写着慰问、奖励、救助的，和付给农户的一样；补偿不论多少也一样，征地补偿表里分配到户的不算。"
-        "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，列为没有比对。"
+        "这类支出的收款方记的是商店、公司的，照样算；其余不是小额的，和只写在备注里的，列为没有比对。"
         "小额是指不超过 {least} 元的十倍。当月附了票据的不到两笔，或者不到三分之二的，只问超过 {large} 元的；"
         "这么大的支出里没有附的比附了的多，或者整月都没有附的，不问，也不列为没有比对。"
         "附了的不到三分之二、但不少于一半的，没有附的较小的支出列为没有比对。"
@@ -303,9 +306,7 @@ class NoReceipt(RedFlag):
                 if not having or len(lacking) > len(having):
                     continue
             else:
-                excused += (
-                    (e.row, e.amount) for e in bare if e.amount > 10 * self.least and e not in lacking
-                )
+                excused += ((e.row, e.amount) for e in bare if e not in lacking and self._is_worth_a_note(e))
             bills += ((entry.row, entry.amount) for entry in lacking if self._is_small_bill(books, entry))
             lacking = [entry for entry in lacking if not self._is_small_bill(books, entry)]
             if not lacking:
@@ -336,7 +337,7 @@ class NoReceipt(RedFlag):
                     ),
                     subject=period.text,
                 )
-        reason = _("有的支出没有附票据，摘要写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
+        reason = _("有的支出没有附票据，摘要或备注写着农户、零工、慰问或补偿，是不是开不出发票，无法核对。")
         yield from self.unproved(books, reason, excused)
         reason = _("有的月份，没有附票据的支出不少，但不比附了的多，看不出是不是还没有扫描。")
         yield from self.unproved(books, reason, many)
@@ -363,6 +364,11 @@ class NoReceipt(RedFlag):
             and not self._is_to_households(books, entry)
         ]
 
+    def _is_worth_a_note(self, entry: LedgerEntry) -> bool:
+        """Return whether a payment to households is large, or only its remark says that it is one."""
+        is_shown = _HAS_NO_INVOICE.search(entry.summary) or _COMPENSATION.search(entry.summary)
+        return entry.amount > 10 * self.least or not is_shown
+
     def _is_small_bill(self, books: Books, entry: LedgerEntry) -> bool:
         kind = _UTILITY.search(entry.summary) if entry.amount <= 10 * self.least else None
         return kind is not None and len(books.once(_billed_months)[kind[0]]) > 1
@@ -379,7 +385,7 @@ class NoReceipt(RedFlag):
             return not _is_to_supplier(books, entry)
         # A remark is believed only of a small sum.
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
-        is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(words)
+        is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(_FOR_THEM.sub("", words))
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
 
 

@@ -266,6 +266,8 @@ class BuilderNotWinner(RedFlag):
             elif not is_explained:
                 day = tenders[-1].day("开标日")
                 message = _("「{name}」的施工单位，不是 {day} 开标时的中选单位。")
+                if _REPLACED.search(row.text("备注") + project.builder.replace("（原", "原名")):
+                    message += _("这一行写着改名或放弃，招标和会议记录里没有读到印证。")
                 if fits:
                     message = _(
                         "「{name}」的施工单位，写着 {day} 开标时的中选单位，括号里又像是说由别人施工。"

@@ -12,6 +12,7 @@ from generator._internal.checks.books.linking.entry_fit import (
     has_name,
     name_share,
 )
+from generator._internal.checks.books.named_party import is_business
 from generator._internal.checks.books.phrases.dividend_words import DIVIDEND_HINTS
 from generator._internal.checks.books.phrases.other_names import (
     is_plainly_other,
@@ -31,6 +32,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 COST_OF_WORKS = lazy_regex("(?:材料|[人施]工|劳务|机械)[费款]")
 BALANCE = lazy_regex("[尾余]款|进度款|结算款")
+_TREASURY = lazy_regex("财政|政府|上级|街道|[镇乡][里级]?$")
 _TOWN = lazy_regex(r"^\w{0,6}?[县镇乡村](?=\w{4})")
 _SEVERAL = lazy_regex("等|[户民]$")
 _MEMBERS = lazy_regex("全体|[成社]员|股[民东]|^补发?")
@@ -75,6 +77,15 @@ class EntryParties:
         """Return whether an entry names the row's party, unless that is an office, which grants much."""
         is_short_name = len(said := distinct_core(entry.summary)) > 2 and said in stated.party
         return stated.kind is not kinds.GRANT and (is_short_name or self.names_party(stated, entry))
+
+    def lacks_giver(self, stated: StatedSum, entry: LedgerEntry, *, is_running: bool) -> bool:
+        """Return whether an entry does not name a grant's giver, and no treasury stands for it.
+
+        None does for a firm, nor with money that ``is_running`` costs too.
+        """
+        if stated.kind is not kinds.GRANT or not stated.party or self.names_party(stated, entry):
+            return False
+        return is_business(stated.party) or (is_running and not _TREASURY.search(stated.party))
 
     def says_only_party(self, stated: StatedSum, entry: LedgerEntry) -> bool:
         """Return whether an entry names the party, and no matter."""

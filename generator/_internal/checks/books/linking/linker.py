@@ -123,8 +123,11 @@ class _Linker:
         for link in sorted(self._links, key=lambda link: link.stated.amount):
             if link.stated.kind in (kinds.GRANT, kinds.RUNNING_COSTS):
                 largest.update(dict.fromkeys(link.entries, link.stated))
+        running = {e for link in self._links if link.stated.kind is kinds.RUNNING_COSTS for e in link.entries}
         for link in self._links:
-            link.is_weak = not self._is_strong(link, largest)
+            link.is_weak = not self._is_strong(link, largest) or any(
+                self._parties.lacks_giver(link.stated, e, is_running=e in running) for e in link.likely
+            )
             link.contrary = {e for e in link.all_entries if self._parties.is_contrary(link.stated, e)}
             refused = (e for e in self._refused.get(link, ()) if self._left(link, e) == link.missing != 0)
             link.refused = sorted(refused, key=attrgetter("day", "row.index"))
