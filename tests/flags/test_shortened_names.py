@@ -6,17 +6,19 @@ import pytest
 
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.income.unbooked import IncomeNotBooked
+from generator._internal.flags.lists.areas import CollectiveFieldArea
 from generator._internal.flags.officers.own_interest import OfficerTenant
 from generator._internal.flags.officers.taken_money import OfficerDebtor
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.officers import roster
-from tests.support.flags.registers import table, tender
+from tests.support.flags.registers import subsidies, table, tender
 
 
 @pytest.mark.parametrize(
@@ -116,3 +118,24 @@ def test_a_balance_paid_in_a_projects_group_is_listed(tmp_path):
     books = booked(tmp_path, works, "2026-07-19,4社自来水管道安装余款,维修养护,,4700,")
 
     assert said(ProjectOverpaid(), books) == ["note 4700"]
+
+
+@pytest.mark.parametrize(
+    ("other", "expected"), [("罗大勇,12.7", ["flag 3080"]), ("罗大勇,12", []), ("罗小勇,12.7", [])]
+)
+def test_one_names_rows_together_may_be_the_collectives_field(tmp_path, other, expected):
+    usual = (f"一组,田{name},5" for name in "甲乙丙丁戊")
+    lists = subsidies("2026Q1--farmland", *usual, "三组,罗大勇,15.3", f"六组,{other}")
+    field = table("resources/2026", {"名称": "集体机动地", "种类": "耕地", "面积": 28})
+
+    assert said(CollectiveFieldArea(), books_of(tmp_path, field, private=lists)) == expected
+
+
+@pytest.mark.parametrize(("place", "expected"), [("三社", ["flag 3880"]), ("五社", [])])
+def test_an_odd_sum_for_the_same_group_is_asked_about_for_longer(tmp_path, place, expected):
+    paid = (
+        "2026-06-20,暴雨冲垮三组机耕道抢修,维修养护,,3880",
+        f"2026-08-29,付{place}生产路恢复费,公益事业,,3880",
+    )
+
+    assert said(PaidAgain(), books_of(tmp_path, ledger(*paid))) == expected

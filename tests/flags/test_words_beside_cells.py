@@ -234,3 +234,15 @@ def test_a_flag_says_that_only_the_row_tells_of_a_new_name(tmp_path):
     [flag] = BuilderNotWinner().find(books_of(tmp_path, files))
 
     assert "写着改名或放弃" in flag.message
+
+
+@pytest.mark.parametrize(
+    ("name", "purpose"),
+    [("办公场所补助经费", "办公"), ("办公楼维修经费", "办公"), ("产业发展资金", "办公经费")],
+)
+def test_a_grants_purpose_alone_does_not_prove_it_booked(tmp_path, name, purpose):
+    grant = {"资金名称": name, "来源": "镇财政", "指定用途": purpose, "收到": 13500, "结余": 13500}
+    files = table("special_funds/2026Q3", grant, 上期结转=0, 使用=0)
+    files |= ledger("2026-08-07,收镇财政拨办公经费,财政补助,13500,")
+
+    assert said(FundNotBooked(), books_of(tmp_path, files)) == ["note 13500"]

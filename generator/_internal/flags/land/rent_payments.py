@@ -28,7 +28,7 @@ _YEAR = lazy_regex(r"20\d\d ?年")
 def why_unknown(books: Books, debt: Debt) -> str:
     """Return why it cannot be told whether a debt is overdue, with places for table, line and days."""
     if debt.due is None:
-        return _("「{table}」第 {line} 行有欠款，没有写哪天该交，不知道是否过期。")
+        return _("「{table}」第 {line} 行有欠款，约定的日子那一格空着，不知道是否过期。")
     if is_shown_overdue(books, debt) or is_paid_in_time(books, debt):
         return ""
     since = reporting_day(debt.row.resource, books.as_of) + timedelta(1)

@@ -44,7 +44,7 @@ class _Year:
 
     def __init__(self, entries: Sequence[ListEntry], before: _Year | None) -> None:
         ordered = sorted(entries, key=attrgetter("quantity"))
-        self.before = before
+        self.before, self.ordered = before, ordered
         scheme = scheme_of(resource := ordered[0].resource)
         self.title = translate_term(resource.item.schemes.get(scheme, scheme) or resource.item.title)
         self.entries = {entry.household: entry for entry in ordered}
@@ -81,6 +81,7 @@ class CollectiveFieldArea(_AreaFlag):
         "一户有几行的取最大的一行。承包合同够八成面积就算有，水面的合同不算。金额是这一行的全部补贴。"
         "「特别大」是指超过从小到大排在九成处的那一户（至多取第四大的）的 1.2 倍，其余是常见范围。"
         "常见范围里超过中位数的 1.5 倍、和一块耕地相差 0.05 亩以内的，列为没有比对。"
+        "一份名单里同名的几行都大于中位数、合起来正好是一块耕地的，不论在哪个组，也问。"
     )
     why = N_("把集体的地报在个人名下，补贴就进了个人的账户。")
     innocent = N_("这一户承包了这块地，或者只是碰巧。合同表里有这一户的承包合同的，列为没有比对。")
@@ -113,6 +114,15 @@ class CollectiveFieldArea(_AreaFlag):
                 known_by=year.history(entry.household)[-1].row,
                 is_likely=True,
             )
+        for own, field, area in _divided_fields(books):
+            if _rents(books, own[0], area):
+                passed.setdefault(_RENTED, []).extend((one.row, one.amount) for one in own)
+                continue
+            rows = [one.row for one in own]
+            message = _(
+                "{rows}的户主同名，面积合计 {area} 亩，和集体的「{name}」登记的一个面积相同，也可能是碰巧。"
+            ).format(rows=title_of_rows(rows), area=money(area), name=field.text("名称"))
+            yield self.flag([*rows, field], sum((one.amount for one in own), ZERO), message, is_likely=True)
         yield from self.notes(books, passed)
 
 
@@ -377,6 +387,19 @@ def _collective_fields(books: Books) -> list[tuple[_Year, ListEntry, Row, str]]:
                     excuse = N_("有几户的面积都和集体的一块耕地相同；这个面积常见，可能是碰巧。")
                 found.append((year, one, fields[area], excuse))
     return found
+
+
+def _divided_fields(books: Books) -> Iterator[tuple[list[ListEntry], Row, Decimal]]:
+    """Yield one name's large entries on a list that add up to a field's area, its row, and that area."""
+    farmland = (row for row in current_rows(books, "resources") if row.text("种类") == "耕地")
+    fields = {area: row for row in farmland for area in map(row.number, _AREAS) if area}
+    for year in books.once(_newest_years) if fields else ():
+        by_name: dict[tuple[str, str], list[ListEntry]] = {}
+        for entry in (one for one in reversed(year.ordered) if one.quantity > year.usual):
+            by_name.setdefault((entry.resource.path, entry.household[1]), []).append(entry)
+        for own in (own for own in by_name.values() if len(own) > 1):
+            if (area := sum((one.quantity for one in own), ZERO)) in fields:
+                yield own, fields[area], area
 
 
 def _rents(books: Books, entry: ListEntry, area: Decimal) -> bool:

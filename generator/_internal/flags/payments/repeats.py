@@ -14,7 +14,7 @@ from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.references import reference_in
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.books.wording import are_alike, are_apart, plain
+from generator._internal.checks.books.wording import are_alike, are_apart, places_of, plain
 from generator._internal.checks.figures import money
 from generator._internal.flags.evidence.invoices import paid_in_parts
 from generator._internal.flags.payments.advances import repaid_advances
@@ -129,6 +129,7 @@ class PaidAgain(RedFlag):
         "付给不同职务的人的，整百元而分别写着材料、人工、运费的，也不算。"
         "{odd_days} 天内分毫不差的零散金额（不是 50 的整数倍；不满 2000 元的，不是 10 的），"
         "不论摘要和类别都算，除非三个以上的月份都有这个数。"
+        "写着同一个组、不少于 1000 元的，这样的金额 {days} 天内都算。"
         "只有期次（第二期、尾款）或备注不同的，列为没有比对。月份、组别、职务只看摘要的字面；"
         "摘要写着工资、租金、利息、水电、保洁、清运、分期或还贷的，不在同一个月就算按月一笔。"
         "上面说不算的（比如组别不同），金额再零散也不算。后来退回不到一半的，仍按原来的金额比。"
@@ -177,13 +178,14 @@ class PaidAgain(RedFlag):
                 continue
             days = self.small_days if equal[0].amount < 1000 else self.days
             is_rare = len({(entry.day.year, entry.day.month) for entry in equal}) < REGULAR_MONTHS - 1
-            odd_days = self.odd_days if is_rare else -1
             chains: dict[int, list[LedgerEntry]] = {}
             for at, later in enumerate(equal):
                 for before in range(at - 1, max(at - NEIGHBOURS, 0) - 1, -1):
                     earlier = equal[before]
                     if (gap := (later.day - earlier.day).days) > self.far_days:
                         break
+                    is_one_place = not places_of(earlier.summary).isdisjoint(places_of(later.summary))
+                    odd_days = max(self.odd_days, days * is_one_place) if is_rare else -1
                     if (
                         (gap > days and not _is_same_purchase(earlier, later))
                         or not _resembles(books, earlier, later, odd_days)

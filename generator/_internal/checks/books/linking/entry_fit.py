@@ -103,9 +103,11 @@ def name_share(stated: StatedSum, entry: LedgerEntry) -> float:
     return share if places_of(stated.name) <= places_of(entry.summary) else share * 0.9
 
 
-def has_name_to_end(stated: StatedSum, entry: LedgerEntry) -> bool:
-    """Return whether an entry has a row's name; of a thing that is let, also the end that says what it is."""
-    has_end = stated.kind is not kinds.RENT or subject_of(stated.name)[-1:] in plain(
-        entry.summary + entry.remark
-    )
-    return has_end and has_name(stated, entry)
+def has_own_name(stated: StatedSum, entry: LedgerEntry) -> bool:
+    """Return whether an entry has a row's name: not just its purpose, and of a let thing also its end."""
+    said = plain(entry.summary + entry.remark)
+    if stated.kind is kinds.RENT and subject_of(stated.name)[-1:] not in said:
+        return False
+    if stated.kind is kinds.GRANT and name_share(stated, entry) < 1:
+        return has_name(stated, entry) and share_named(distinct_core(stated.name), distinct_core(said)) > 0.7
+    return has_name(stated, entry)

@@ -14,7 +14,7 @@ from generator._internal.checks.books.linking.cited_keys import CitedKeys
 from generator._internal.checks.books.linking.entry_fit import (
     core_of,
     distinct_core,
-    has_name_to_end,
+    has_own_name,
     is_entity,
     is_filed_as,
     is_of_kind,
@@ -208,7 +208,7 @@ class _Linker:
         whole = stated.row.number("收到") if stated.kind is kinds.COMPENSATION else None
         return any(one and abs(total - one) < 1 for one in (stated.amount, whole)) and all(
             is_filed_as(stated.kind, entry)
-            and (has_name_to_end(stated, entry) or self._parties.names_own_party(stated, entry))
+            and (has_own_name(stated, entry) or self._parties.names_own_party(stated, entry))
             and largest.get(entry, stated).amount <= stated.amount
             for entry in likely
         )
