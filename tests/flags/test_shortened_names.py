@@ -13,7 +13,8 @@ from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain
 from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.tenders import StartBeforeTender
+from generator._internal.flags.works.split_works import SplitWorks
+from generator._internal.flags.works.tenders import BuilderNotWinner, StartBeforeTender
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts
@@ -139,3 +140,22 @@ def test_an_odd_sum_for_the_same_group_is_asked_about_for_longer(tmp_path, place
     )
 
     assert said(PaidAgain(), books_of(tmp_path, ledger(*paid))) == expected
+
+
+@pytest.mark.parametrize("unit", ["第二施工班组", "劳务队", "工程部", "二班", "清溪项目组", "一标段"])
+def test_any_unit_after_a_companys_name_is_that_company(tmp_path, unit):
+    jobs = (
+        {"项目": "五组果园便道", "施工单位": "宏达建筑有限公司", "开工日": "2026-07-20"},
+        {"项目": "五组入户通行改善", "施工单位": f"宏达建筑有限公司{unit}", "开工日": "2026-09-10"},
+    )
+    books = books_of(tmp_path, table("projects/2026", *jobs, 预算=69000, 合同价=69000))
+
+    assert said(SplitWorks(), books) == ["flag 138000"]
+
+
+@pytest.mark.parametrize("words", ["转罗大勇班组", "委托大勇施工队", "（宏达公司代施工）"])
+def test_a_crew_that_was_handed_the_work_is_not_the_winner(tmp_path, words):
+    road = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "施工单位": f"川水建筑公司{words}"}
+    files = tender("川水建筑公司,126000,合格") | table("projects/2026", road)
+
+    assert said(BuilderNotWinner(), books_of(tmp_path, files)) == ["flag 126000"]

@@ -219,6 +219,7 @@ def test_a_declared_relation_without_a_meeting_does_not_pass(tmp_path, tenant, r
     [
         ("购发给农户的垃圾桶,其他支出,,1980", ["flag 1980"]),
         ("购打印机,办公费,,1980,农户无发票", ["note 1980"]),
+        ("购水泥砂石及人工工资,维修养护,,18700", ["flag 18700"]),
         ("向农户购竹竿,其他支出,,1980", []),
     ],
 )
@@ -246,3 +247,10 @@ def test_a_grants_purpose_alone_does_not_prove_it_booked(tmp_path, name, purpose
     files |= ledger("2026-08-07,收镇财政拨办公经费,财政补助,13500,")
 
     assert said(FundNotBooked(), books_of(tmp_path, files)) == ["note 13500"]
+
+
+def test_an_officer_in_the_remark_of_a_debt_is_listed(tmp_path):
+    debt = {"种类": "应收款", "对方": "茶叶代销点", "事由": "茶款", "备注": "款在甲青松处"}
+    files = table("debts/2026Q3", debt, 期初余额=24800, 本期增加=0, 本期减少=0, 期末余额=24800)
+
+    assert said(OfficerDebtor(), books_of(tmp_path, roster() | files, private={})) == ["note 24800"]

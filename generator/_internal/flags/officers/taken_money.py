@@ -82,7 +82,8 @@ class OfficerDebtor(RedFlag):
         found: dict[str, list[_Debt]] = {}
         within: list[tuple[Row, Decimal]] = []
         recent: list[_Debt] = []
-        for debt in (*self._advances(books, within, recent), *self._debts(books, within)):
+        remarked: list[tuple[Row, Decimal]] = []
+        for debt in (*self._advances(books, within, recent), *self._debts(books, within, remarked)):
             found.setdefault(debt[0].person, []).append(debt)
         advances = {one.entry.row: one for one in books.once(advances_of)} if found else {}
         for debts in found.values():
@@ -110,6 +111,8 @@ class OfficerDebtor(RedFlag):
                     rows += more
                 yield self.flag(list(dict.fromkeys(rows)), total, message, is_likely=True)
         yield from within_names(self, books, within, self.least)
+        reason = _("有的欠款的备注里有村干部的姓名或职务，看不出钱是不是在干部手里。")
+        yield from self.unproved(books, reason, remarked)
 
     def _advances(self, books: Books, within: list[tuple[Row, Decimal]], recent: list[_Debt]) -> list[_Debt]:
         """Return officers' advances; the small ones that need not be overdue yet go into ``recent``."""
@@ -142,7 +145,9 @@ class OfficerDebtor(RedFlag):
                     found[entry.row] = mention, entry.row, amount
         return list(found.values())
 
-    def _debts(self, books: Books, within: list[tuple[Row, Decimal]]) -> Iterator[_Debt]:
+    def _debts(
+        self, books: Books, within: list[tuple[Row, Decimal]], remarked: list[tuple[Row, Decimal]]
+    ) -> Iterator[_Debt]:
         for item, column in (("debts", "期末余额"), ("receivables", "尚欠")):
             for row in books.rows(item):
                 left, end = row.number(column), row.resource.period.end
@@ -157,6 +162,8 @@ class OfficerDebtor(RedFlag):
                     yield mention, row, left
                 elif not mention and may_name_officer(books, row.text("对方"), min(end, books.as_of)):
                     within.append((row, left))
+                elif not mention and mention_in(books, row.text("备注"), min(end, books.as_of)):
+                    remarked.append((row, left))
 
 
 def _standing_in(books: Books, entry: LedgerEntry) -> str:
