@@ -304,13 +304,21 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
                     kept[main] = by_name[name][main] = replace(
                         one,
                         message=one.message.replace(_(lesser.question), "")
-                        + ("" if is_mark else _unsaid(flag.message, one.message))
+                        + ("" if is_mark else _added(flag, one))
                         + _(lesser.question),
                         joined=(*one.joined, flag.name, *flag.joined),
                     )
                     del kept[at], own[at]
                     break
     return list(kept.values())
+
+
+def _added(flag: Flag, main: Flag) -> str:
+    """Return what ``flag`` adds to the message of ``main``; on only some of the money, it says on which."""
+    if flag.amount == main.amount and flag.name not in main.joined:
+        return _unsaid(flag.message, main.message)
+    said = _("另就「{table}」第 {line} 行的事：").format(table=flag.rows[0].title, line=flag.rows[0].line)
+    return said + without_quoted_meetings(flag.message, main.message)
 
 
 def _unsaid(message: str, said: str) -> str:

@@ -144,7 +144,12 @@ class RateBelowStandard(CountyRedFlag[Standard | PaidRate | NotCompared]):
                 one for one in valid if name and (name in one.scheme or one.scheme in name)
             ]
             grades = sorted(one.rate for one in named if one.rate)
-            if not grades:
+            if not grades and any(one.scheme == name and one.year == year and one.rate for one in standards):
+                reason = _("名单上有 {count} 行的单位和县里的标准不同，没有和标准比，如{row}。")
+                said = reason.format(count=sum(one.count for one in paid), row=_first_row(first))
+                total = round(sum((one.amount for one in paid), ZERO), 2)
+                yield NotCompared(self.name, village, said, total, names_rows=True)
+            elif not grades:
                 reason = _("县里的补贴标准里，没有 {year} 年可用的、单位相同的「{scheme}」")
                 scheme = first.scheme or first.draft.rows[0].title
                 yield NotCompared(self.name, village, reason.format(year=first.year, scheme=scheme))

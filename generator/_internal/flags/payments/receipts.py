@@ -328,6 +328,7 @@ class NoReceipt(RedFlag):
                 )
                 if any(entry in backed for entry in lacking):
                     message += _("其中有的附了文件，按说明不是发票或收据。")
+                message += _said_of_excused({e for e in month if e not in backed}.difference(lacking))
                 lacking.sort(key=lambda entry: -entry.amount)
                 total = total_of(lacking)
                 yield self.flag(
@@ -388,6 +389,11 @@ class NoReceipt(RedFlag):
         words = entry.summary + (entry.remark if entry.amount <= 10 * self.least else "")
         is_said = entry.amount <= self.large and _HAS_NO_INVOICE.search(_FOR_THEM.sub("", words))
         return bool(is_said) and not is_firm(parties_of(books, entry).payee)
+
+
+def _said_of_excused(entries: set[LedgerEntry]) -> str:
+    said = _("当月另有 {count} 笔（共 {amount} 元）也没有附，因为钱少，或者写着报酬、农户之类，没有算在内。")
+    return said.format(count=len(entries), amount=money(total_of(entries))) if entries else ""
 
 
 def _needs_none(entry: LedgerEntry) -> bool:
