@@ -61,8 +61,10 @@ def test_a_farm_named_after_the_officer_in_its_remark_is_asked_about(tmp_path):
     assert said(OfficerTenant(), books) == ["flag 4000"]
 
 
-@pytest.mark.parametrize("payee", ["一组青松", "青松（一组）"])
-def test_an_officers_given_name_with_his_group_is_listed(tmp_path, payee):
+@pytest.mark.parametrize(
+    "payee", ["一组青松", "青松（一组）", "青松", "青松（茶叶代销）", "茶园经办（青松）"]
+)
+def test_an_officers_given_name_is_listed(tmp_path, payee):
     books = booked(tmp_path, roster(), f"2026-03-12,暂借周转款,其他支出,,4800,{payee}")
 
     assert said(OfficerDebtor(), books) == ["note 4800"]

@@ -33,8 +33,7 @@ _CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中
 _OVERSEES = lazy_regex("监督|验收|主持|组织|牵头")
 _GOES_TO = lazy_regex(f"(?:由|给|同意|[人方]是)[^,]{{0,4}}{_POST.pattern}")
 _PLACE = lazy_regex(r"^(?:\w{1,3}[县镇乡村]|[一二三四五六七八九十\d]+[组社])+(?=\w\w)")
-_OWN_GROUP = lazy_regex(r"^(\w\w)\s*[(（](\w{1,3}[组社])[)）]$")
-_NAME_OR_WORDS = lazy_regex(r"\w{4,}")
+_NAME_OR_WORDS = lazy_regex(r"\w{4,}|\b\w\w\b")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
 
 
@@ -91,14 +90,14 @@ def mention_in(books: Books, text: str, day: date, *, is_party: bool = False) ->
 
 
 def may_name_officer(books: Books, party: str, day: date) -> bool:
-    """Return whether a party has an officer's name or given name within words too long to be a person's."""
+    """Return whether a party has an officer's given name alone, or his name within longer words."""
     return any(
         (
-            officer.name in words
+            officer.name in words != officer.name
             or (len(officer.name) > 2 and _PLACE.sub("", words).startswith(officer.name[-2:]))
         )
         and (officer.serves(day) or officer.is_disputed(day))
-        for words in _NAME_OR_WORDS.findall(simplified(_OWN_GROUP.sub(r"\2\1", party)))
+        for words in _NAME_OR_WORDS.findall(simplified(party))
         for officer in officers_of(books)
     )
 
