@@ -11,8 +11,6 @@ import openpyxl
 import pytest
 import xlwt
 
-from generator._internal.bank.bank_change import explain_line
-from generator._internal.bank.bank_files import Explanation
 from generator._internal.bank.lines import BankError, Override
 from generator._internal.bank.marks import reconciled_pages
 from generator._internal.bank.reconcile import reconciliations
@@ -21,14 +19,13 @@ from generator._internal.checks.books.named_party import is_other_seller
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.formats.invoices.invoice import Invoice
-from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
 from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
-from tests.support.flags.books import AS_OF, books_of, ledger, raised
+from tests.support.bank_village import OPENING, Village
+from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties, roster
 
-OPENING = 5_000_000
 ENTRIES = (
     "2026-01-03,收鱼塘承包费,发包收入,6000.00,",
     "2026-01-09,保洁工资,环境卫生,,1600.00",
@@ -42,41 +39,6 @@ MOVES = (
     ("2026-01-23", -2750, ""),
 )
 ROWS = export_rows(OPENING, MOVES)
-
-
-class Village:
-    """A village with a ledger of January and February."""
-
-    def __init__(self, root, *entries, end="2026-02"):
-        self.root, self.files = root, ledger(*entries, end=end)
-
-    def books(self, as_of=AS_OF):
-        return books_of(self.root, self.files, private={".keep": ""}, as_of=as_of)
-
-    def write(self, change):
-        for path, content in change.files.items():
-            path.parent.mkdir(exist_ok=True)
-            path.unlink() if content is None else path.write_bytes(content)
-        return change.concerned
-
-    def bring(self, content, *overrides, name="流水.csv", today=AS_OF):
-        file = BroughtFile(name, content, "", overrides)
-        return self.write(take_statement(self.books(), file, today))
-
-    def left(self, moves):
-        result = self.bring(export(export_rows(OPENING, moves)), Override.WHOLE, today=date(2027, 1, 1))[-1]
-        return sorted(item.line.amount for item in result.outstanding if item.is_open)
-
-    def explain(self, reference, text="已核对银行回单"):
-        return self.write(explain_line(self.books(), Explanation(reference, text, "审计", AS_OF)))
-
-    def name(self, row):
-        path = self.root / "content_private/dong/xi/finance/2026-01.parties.csv"
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(f"日期,金额,对方\n{row}\n", encoding="utf-8")
-
-    def marked(self):
-        return [path[-11:-4] for path in reconciled_pages(self.books())]
 
 
 @pytest.fixture

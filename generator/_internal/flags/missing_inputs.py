@@ -10,6 +10,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.stated_sums import READERS, RENT
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
+from generator._internal.flags.evidence.attached_invoices import read_invoices
 from generator._internal.flags.evidence.invoices import (
     InvoiceInDoubt,
     InvoiceLate,
@@ -17,7 +18,6 @@ from generator._internal.flags.evidence.invoices import (
     InvoiceOtherSeller,
     InvoiceOverused,
     InvoiceShort,
-    read_invoices,
 )
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked

@@ -10,7 +10,7 @@ from generator._internal.checks.books.officers import ROSTER, officers_named
 from generator._internal.checks.books.parties import party_files
 from generator._internal.checks.books.village_books import Books
 from generator._internal.config.county_config import mask_digits
-from generator._internal.flags.evidence.invoices import read_invoices
+from generator._internal.flags.evidence.attached_invoices import read_invoices
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.resource import Resource

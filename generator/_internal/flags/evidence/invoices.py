@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
@@ -17,35 +16,19 @@ from generator._internal.checks.books.parties import is_ours, may_be_ours, parti
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
-from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.captions import may_be_bill
-from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid, sharing
+from generator._internal.flags.evidence.attached_invoices import Invoiced, has_bill, invoiced, with_receipts
+from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid
 from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
-from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
+from generator._internal.formats.invoices.invoice import FIELDS, Invoice
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
-from generator._internal.model.receipt import Receipt
 from generator._internal.model.spoken_references import row_keys
-from generator._internal.records.invoice_file import Invoices, village_invoices
 
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _MOST_ROWS, _YEAR = 180, 20, 365
 _GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
-
-
-@dataclass(slots=True, eq=False)
-class _Invoiced:
-    """A payment with its invoices, and its receipts that were not read as any."""
-
-    entry: LedgerEntry
-    invoices: tuple[Invoice, ...]
-    unread: tuple[Receipt, ...]
-
-    @property
-    def limits(self) -> Limits:
-        return {invoice.number: invoice.most for invoice in self.invoices}
 
 
 class LedgerInvoices(NamedTuple):
@@ -60,56 +43,6 @@ class LedgerInvoices(NamedTuple):
     file: str
     title: str
     payments: str
-
-
-def read_invoices(books: Books) -> Invoices:
-    """Return the village's invoices by the digest of their receipt; ask through ``books.once``."""
-    return village_invoices(books.config, books.village.folder)
-
-
-def is_counted(books: Books, digest: str) -> bool:
-    """Return whether a receipt is invoices of known amounts."""
-    return {invoice.most is not None for invoice in books.once(read_invoices).get(digest, ())} == {True}
-
-
-def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
-    """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
-    return any(may_be_bill(one.caption) or one.sha256 in books.once(read_invoices) for one in receipts)
-
-
-def _with_receipts(books: Books) -> list[_Invoiced]:
-    named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
-    found = []
-    for entry in books.payments if any(named.values()) else ():
-        if receipts := named[entry.row.resource.path].get(entry.row.index):
-            known = books.once(read_invoices)
-            read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
-            unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
-            found.append(_Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
-    return found
-
-
-def _invoiced(books: Books) -> list[_Invoiced]:
-    return [one for one in books.once(_with_receipts) if one.invoices]
-
-
-def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
-    """Return the payments that share invoices large enough for them all, each with the number of its set."""
-    uses = books.once(_invoiced)
-    amounts, limits = [one.entry.amount for one in uses], [one.limits for one in uses]
-    above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
-    groups = (group for group in sharing(limits) if len(group) > 1)
-    return {uses[one].entry: at for at, group in enumerate(groups) for one in group if one not in above}
-
-
-def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
-    """Return the payments that exceed the invoices they share, each with the excess of its whole set."""
-    uses, found = books.once(_invoiced), dict[LedgerEntry, Decimal]()
-    for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
-        if covered is not None:
-            entries = [uses[index].entry for index in indexes]
-            found |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))
-    return found
 
 
 def _share(entry: LedgerEntry, invoices: Iterable[Invoice]) -> Decimal:
@@ -141,7 +74,7 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each invoice that one village has overpaid; the last payment comes first."""
-        uses = books.once(_invoiced)
+        uses = books.once(invoiced)
         for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
             group = [uses[index] for index in indexes]
             paid = sum((one.entry.amount for one in group), Decimal(0))
@@ -155,14 +88,14 @@ class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
                 yield self.flag(
                     rows, paid - covered, _overuse(number, len(group), paid, covered), subject=number
                 )
-        unread = [one for one in books.once(_with_receipts) for r in one.unread if "发票" in r.caption]
+        unread = [one for one in books.once(with_receipts) for r in one.unread if "发票" in r.caption]
         yield from _unread(
             self, books, _("有 {count} 张发票没有读出号码，没有比对").format(count=len(unread)), unread
         )
 
     def facts(self, books: Books) -> Iterator[LedgerInvoices]:
         """Yield the payments with invoices, ledger by ledger."""
-        ordered = sorted(books.once(_invoiced), key=lambda one: one.entry.row.resource.path)
+        ordered = sorted(books.once(invoiced), key=lambda one: one.entry.row.resource.path)
         for _path, grouped in groupby(ordered, key=lambda one: one.entry.row.resource.path):
             payments = list(grouped)
             ledger = payments[0].entry.row.resource
@@ -276,7 +209,7 @@ class InvoiceShort(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
-        for one in books.once(_invoiced):
+        for one in books.once(invoiced):
             entry, most = one.entry, lowest_readings([one.limits])
             covered = None if most is None else max(sum(most.values(), Decimal(0)), Decimal(0))
             if covered is not None and entry.amount - covered < self.least:
@@ -321,7 +254,7 @@ class InvoiceOtherBuyer(RedFlag):
         groups: dict[tuple[int, str], list[tuple[LedgerEntry, list[Invoice]]]] = {}
         paid_back: list[tuple[Row, Decimal]] = []
         unsure: list[tuple[Row, Decimal]] = []
-        for one in books.once(_invoiced):
+        for one in books.once(invoiced):
             unknown = [i for i in one.invoices if i.buyer and not is_ours(books, i.buyer)]
             others = [i for i in unknown if not may_be_ours(books, i.buyer)]
             if len(others) < len(unknown):
@@ -372,8 +305,8 @@ class InvoiceOtherSeller(RedFlag):
         """Yield a flag for each such payment, without the seller's name: it may be a person's."""
         yield from _nameless(self, books, "seller")
         unsure: list[tuple[Row, Decimal]] = []
-        unnamed: list[_Invoiced] = []
-        for one in books.once(_invoiced):
+        unnamed: list[Invoiced] = []
+        for one in books.once(invoiced):
             entry, payee = one.entry, parties_of(books, one.entry).payee
             if others := [i for i in one.invoices if is_other_seller(entry.summary, payee, i.seller)]:
                 message = _("尾号 {number} 的发票，销售方不是账上写的那一家。")
@@ -398,12 +331,12 @@ class InvoiceOtherSeller(RedFlag):
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:
     """Yield a note if the field ``name`` of some invoices was not read."""
-    lacking = [one for one in books.once(_invoiced) for i in one.invoices if not getattr(i, name)]
+    lacking = [one for one in books.once(invoiced) for i in one.invoices if not getattr(i, name)]
     reason = _("有 {count} 张发票没有读出{field}，没有比对")
     return _unread(rule, books, reason.format(count=len(lacking), field=_(FIELDS[name])), lacking)
 
 
-def _unread(rule: RedFlag, books: Books, reason: str, uses: Sequence[_Invoiced]) -> Iterator[NotCompared]:
+def _unread(rule: RedFlag, books: Books, reason: str, uses: Sequence[Invoiced]) -> Iterator[NotCompared]:
     """Yield a note with the rows but no money: it shows no trace, and must not outrank those that do."""
     return rule.unproved(books, reason + _("。"), [(one.entry.row, None) for one in dict.fromkeys(uses)])
 
@@ -447,9 +380,9 @@ class InvoiceLate(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment with such an invoice."""
         yield from _nameless(self, books, "day")
-        last = {invoice.number: one for one in books.once(_invoiced) for invoice in one.invoices}
-        asked: set[_Invoiced] = set()
-        for one in books.once(_invoiced):
+        last = {invoice.number: one for one in books.once(invoiced) for invoice in one.invoices}
+        asked: set[Invoiced] = set()
+        for one in books.once(invoiced):
             waits = {i: (i.day - one.entry.day).days for i in one.invoices if i.day and last[i.number] is one}
             if late := [invoice for invoice, days in waits.items() if days > self.invoice_days]:
                 days, number = max((waits[invoice], invoice.short_number) for invoice in late)
@@ -464,7 +397,7 @@ class InvoiceLate(RedFlag):
                 asked.add(one)
                 yield self.flag([one.entry.row], _share(one.entry, late), message)
         ahead: dict[Invoice, list[LedgerEntry]] = {}
-        for one in (one for one in books.once(_invoiced) if one not in asked):
+        for one in (one for one in books.once(invoiced) if one not in asked):
             for i in one.invoices:
                 if i.day and (i.day - one.entry.day).days > self.invoice_days and last[i.number] not in asked:
                     ahead.setdefault(i, []).append(one.entry)
@@ -478,7 +411,7 @@ class InvoiceLate(RedFlag):
         yield from self.unproved(books, reason, list(early.items()))
         old = [
             (one.entry.row, one.entry.amount)
-            for one in books.once(_invoiced)
+            for one in books.once(invoiced)
             if any(i.day and (one.entry.day - i.day).days > _YEAR for i in one.invoices)
         ]
         reason = _("有的发票是付款一年多以前开的；看不出是付旧欠，还是以前已经报过。")
@@ -502,7 +435,7 @@ class InvoiceInDoubt(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each payment with such an invoice."""
-        for one in books.once(_invoiced):
+        for one in books.once(invoiced):
             if invoice := next((invoice for invoice in one.invoices if invoice.doubts), None):
                 message = _("尾号 {number} 的发票，几处写的{fields}不一样。")
                 yield self.flag(

@@ -18,7 +18,7 @@ from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, is_description, names_matter, party_of
-from generator._internal.flags.evidence.invoices import has_bill
+from generator._internal.flags.evidence.attached_invoices import has_bill
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
 from generator._internal.flags.officers.mentions import (

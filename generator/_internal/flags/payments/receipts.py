@@ -19,14 +19,14 @@ from generator._internal.checks.books.wording import are_alike
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.captions import names_bill
-from generator._internal.flags.evidence.invoices import (
+from generator._internal.flags.evidence.attached_invoices import (
     excesses,
     has_bill,
     is_counted,
     paid_in_parts,
     read_invoices,
 )
+from generator._internal.flags.evidence.captions import names_bill
 from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.income.households import household_payouts
 from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of

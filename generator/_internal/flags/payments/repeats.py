@@ -16,7 +16,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, are_apart, places_of, plain
 from generator._internal.checks.figures import money
-from generator._internal.flags.evidence.invoices import paid_in_parts
+from generator._internal.flags.evidence.attached_invoices import paid_in_parts
 from generator._internal.flags.payments.advances import repaid_advances
 from generator._internal.flags.payments.in_parts import wholes_with_parts
 from generator._internal.flags.payments.likeness import (
