@@ -349,7 +349,7 @@ def test_money_that_was_taken_and_put_back_is_named_though_explained(village):
 
     [note] = OnlyAtBank().find(village.books())
 
-    assert note.amount == 1800 and "2026-01-12" in note.reason and "2026-01-25" in note.reason
+    assert note.amount == 900 and "2026-01-12" in note.reason and "2026-01-25" in note.reason
 
 
 @pytest.mark.parametrize(("back", "marked"), [(7, ["2026-01"]), (900, ["2026-01", "2026-02"])])

@@ -61,6 +61,7 @@ def invoiced(root, *, payee="", summary="购水泵", day=date(2026, 1, 5), **nam
         ("周某某（xi村）", FLAG),
         *((f"xi村{rest}", NOTE) for rest in ("村委会食堂", "党群服务中心", "上湾组", "股份经济合作")),
         *((f"{place}xi村村民委员会", NOTE) for place in ("小东山镇", "东山口镇", "新示范县东山镇")),
+        *((f"{place}xi村村民委员会", NOTE) for place in ("贵州省遵义市", "江油市", "江油市东山镇")),
     ],
 )
 def test_a_buyer_is_the_village_only_if_its_whole_name_is(tmp_path, buyer, expected):

@@ -204,17 +204,22 @@ def _reversed(lines: Sequence[Line], later: Sequence[Line], days: int) -> list[P
 
 
 def _charges(bank: Iterable[Line], book: Iterable[Line]) -> list[Pair]:
-    """Return the bank's fees or interest of a month, each with the row that books them all or one of them."""
+    """Return the bank's fees or interest with the row that books them: singly, or by month up to year."""
 
     def key(line: Line) -> Hashable:
-        return (line.amount, line.kind) if line.kind in CHARGES else None
+        return line.amount, line.kind
 
-    months = grouped(bank, lambda x: (_month(x), x.kind) if x.kind in CHARGES else None).values()
-    sums = [Line(x[-1].day, total(x), kind=x[0].kind, parts=tuple(x)) for x in months]
-    pairs = pairs_by(sums, book, key, FAR_DAYS)
-    taken = {line for whole, row in pairs for line in (*whole.parts, row)}
-    rest = ((line for line in side if line not in taken) for side in (bank, book))
-    return pairs + pairs_by(next(rest), next(rest), key, FAR_DAYS)
+    pairs: list[Pair] = []
+    for months in (1, 0, 3, 6, 12):
+        taken = {line for whole, row in pairs for line in (whole, *whole.parts, row)}
+        lines, rows = ([x for x in side if x.kind in CHARGES and x not in taken] for side in (bank, book))
+        pairs += pairs_by(_sums_over(lines, months) if months else lines, rows, key, FAR_DAYS)
+    return pairs
+
+
+def _sums_over(lines: Sequence[Line], months: int) -> list[Line]:
+    periods = grouped(lines, lambda x: ((_month(x) - 1) // months, x.kind)).values()
+    return [Line(x[-1].day, total(x), kind=x[0].kind, parts=tuple(x)) for x in periods]
 
 
 def _making(amounts: Sequence[Decimal], wanted: Decimal) -> Sequence[int] | None:

@@ -51,7 +51,7 @@ class Reconciliation(NamedTuple):
     ``gap`` is by how much the next month's statements begin otherwise than these end. It ``has_open_end``
     if neither a statement's own figures nor the next one show that no line is missing there. ``unproved``
     are the matches that nobody is asked about, and that rest on amount and day alone. ``earlier`` are the
-    ledger's rows of former months that match its lines.
+    ledger's rows of former months that match its lines. ``matches`` are all that have a line in it.
     """
 
     entity: str
@@ -65,6 +65,7 @@ class Reconciliation(NamedTuple):
     has_open_end: bool = False
     unproved: tuple[tuple[Line, ...], ...] = ()
     earlier: tuple[Line, ...] = ()
+    matches: tuple[tuple[Line, ...], ...] = ()
 
     @property
     def bank_balance(self) -> Decimal:
@@ -186,7 +187,7 @@ def _reconcile_run(
     cancelled = settled(line for line, name in left.items() if name in said)
     doubts = [(match, reason) for match in matching.matches if (reason := doubt(match, months[-1].end))]
     doubted = {match for match, _why in doubts}
-    unproved = [match for match in matching.matches if match not in doubted and not is_shown(match)]
+    unproved = {match for match in matching.matches if match not in doubted and not is_shown(match)}
     crossing = [m for m in matching.matches if len({(line.day.year, line.day.month) for line in m}) > 1]
     for month in months:
         items = [
@@ -201,6 +202,7 @@ def _reconcile_run(
         start, end = month.start, month.end
         following = {s.account: s.opening for s in own if s.month == month.following}
         gaps = (abs(following[s.account] - s.closing) for s in by_month[month] if s.account in following)
+        own_matches = tuple(m for m in matching.matches if any(start <= line.day <= end for line in m))
         asked = [d for d in doubts if any(start <= line.day <= end for line in d[0])]
         yield Reconciliation(
             entity,
@@ -212,10 +214,11 @@ def _reconcile_run(
             sum(gaps, ZERO),
             tuple(questions_of(month, own, asked, explained)),
             any(s.has_open_end and s.account not in following for s in by_month[month]),
-            tuple(match for match in unproved if any(start <= line.day <= end for line in match)),
+            tuple(match for match in own_matches if match in unproved),
             tuple(
                 x for m in crossing if any(y.day >= start for y in m) for x in m if x.row and x.day < start
             ),
+            own_matches,
         )
 
 

@@ -14,7 +14,13 @@ from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
 from generator._internal.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.flags.corrections.passed_corrections import passed_corrections
-from generator._internal.flags.evidence.invoices import InvoiceOverused, InvoiceShort
+from generator._internal.flags.evidence.bank_statements import OnlyAtBank, OnlyInLedger
+from generator._internal.flags.evidence.invoices import (
+    InvoiceOtherBuyer,
+    InvoiceOtherSeller,
+    InvoiceOverused,
+    InvoiceShort,
+)
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid
@@ -73,6 +79,7 @@ _JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
     (PaidAgain, _PAID_TOO_MUCH),
     (ReceiptTwice, (InvoiceOverused,)),
     (InvoiceShort, (InvoiceOverused,)),
+    (OnlyInLedger, (OnlyAtBank,)),
     (FestivalPayouts, (Hospitality,)),
     (OpenAdvance, (OfficerDebtor,)),
     (OfficerBuilder, (OfficerDebtor, FestivalPayouts)),
@@ -80,9 +87,13 @@ _JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
     *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
 )
 _ON_DECISIONS = (*_UNDECIDED, SplitSpending, RoundSum, FestivalPayouts)
+_ON_BILLS = (ReceiptTwice, InvoiceOverused, InvoiceShort, InvoiceOtherBuyer, InvoiceOtherSeller)
 # What is added to a flag once it is joined, each with the red flags that get it.
 _ADDITIONS: tuple[tuple[Callable[[Flag, Books], Flag], tuple[type[RedFlag], ...]], ...] = (
-    (with_refunds, (*_ON_DECISIONS, Hospitality, NoReceipt, PaidTwice, PaidAgain)),
+    (
+        with_refunds,
+        (*_ON_DECISIONS, Hospitality, NoReceipt, PaidTwice, PaidAgain, OfficerBuilder, *_ON_BILLS),
+    ),
     (with_payees_compared, (PaidTwice, PaidAgain, MeetingOnOtherMatter, OpenAdvance)),
     (with_others_returns, (OpenAdvance, OfficerDebtor)),
     (with_officer_as_party, (OfficerDebtor, OfficerBuilder, OfficerTenant, FestivalPayouts)),

@@ -86,7 +86,7 @@ def _without_payee(books: Books) -> list[str]:
     if books.config.settings.private_content is None:
         return []
     lacking = [one for one in books.payments if not parties_of(books, one).payee]
-    if lacking and len(lacking) == len(books.payments):
+    if lacking and not any(parties_of(books, one).payee for one in books.entries if not one.is_income):
         return [_("没有记下收款方，付给了谁只看了摘要")]
     return _said_of(
         lacking, _("{count} 笔支出（共 {amount} 元）没有记下收款方，付给了谁只看了摘要：{rows}。")

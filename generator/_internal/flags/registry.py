@@ -25,6 +25,7 @@ from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.returned_payments import PaidAndReturned
 from generator._internal.flags.payments.round_sums import RoundSum
 from generator._internal.flags.payments.shared_payees import SharedPayee
 from generator._internal.flags.payments.split_spending import SplitSpending
@@ -47,6 +48,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     FestivalPayouts,
     SplitSpending,
     OpenAdvance,
+    PaidAndReturned,
     CashAboveLimit,
     TransferUnmatched,
     SharedPayee,

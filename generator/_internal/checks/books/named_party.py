@@ -67,6 +67,15 @@ _WITHOUT_FORM = lazy_regex(
 )
 # Where a firm sells, which its registered name does not say.
 _OUTLET = lazy_regex("(?<=..)(?:加油|营业[厅所]?|专卖|网点)$")
+# A local office, and the name under which it may bank and bill.
+_HEAD_OFFICES = tuple(
+    (lazy_regex(local), lazy_regex(head))
+    for local, head in (
+        ("(?:供电|电管|电力)(?:营业)?[所站局厅]$|供电公司$|电网$", "(?:国网|电网|供电).*(?:公司|局)$"),
+        ("(?:水厂|[供来]水(?:站|公司)|水管站)$", "(?:自来水|供水|水务).*公司$"),
+        ("(?:财政[所办]|[农经][经管]站)$", "(?:政府|街道办事处)$"),
+    )
+)
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
@@ -151,6 +160,8 @@ def _is_another(named: str, name: str) -> bool:
         return False
     if _UNREAD.search(name):
         return bool(party_of(name).isalpha()) and set(name).isdisjoint(named)
+    if any(local.search(named) and head.search(name) for local, head in _HEAD_OFFICES):
+        return False
     ours, theirs = _own_part(named), _own_part(name)
     # Words of the summary may stand before a shortened name.
     if ours in theirs or theirs in ours or ours.endswith((theirs[:2], theirs[:3], theirs[:4])):

@@ -65,7 +65,9 @@ class _BankFlag(RedFlag):
         """Yield a note of one side's lines that only cancel others, as money taken and put back does."""
         own = (x for x in result.outstanding if x.is_settled and x.line.day >= result.month.start)
         reason = _("有几笔只在银行或只在账上有，对账时有过说明，金额正好相抵；也可能是取走以后又存回。")
-        return self.let_pass(books, reason, [x for x in own if bool(x.line.row) == in_ledger])
+        items = [x for x in own if bool(x.line.row) == in_ledger]
+        amount = max(_in_and_out([x.line for x in items]))
+        return (note._replace(amount=amount) for note in self.let_pass(books, reason, items))
 
     def let_pass(self, books: Books, reason: str, items: Sequence[Outstanding]) -> Iterator[NotCompared]:
         """Yield a note that names one side's ``items``: rows of the ledger, or the bank's days."""
@@ -75,7 +77,8 @@ class _BankFlag(RedFlag):
         elif lines:
             days = _("、").join(map(str, sorted({line.day for line in lines})))
             total = sum((abs(line.amount) for line in lines), Decimal(0))
-            yield self.not_compared(books, reason + _("见对账单上 {days} 的各笔。").format(days=days), total)
+            reason += _said_of_officer(books, lines) + _("见对账单上 {days} 的各笔。").format(days=days)
+            yield self.not_compared(books, reason, total)
 
     def on_matches(self, books: Books, reason: str, matches: Sequence[Sequence[Line]]) -> NotCompared:
         """Return a note with the money of ``matches``, and their rows or else the bank's days."""
@@ -158,8 +161,8 @@ def _by_direction(lines: Sequence[Line]) -> str:
 
 
 def _has_officer(books: Books, lines: Sequence[Line]) -> bool:
-    """Return whether the bank gives one of ``lines`` a party with an officer's name."""
-    return any(x.party and not x.row and officers_named(books, x.party, x.day) for x in lines)
+    """Return whether the bank gives one of ``lines`` a party named like an officer of any time."""
+    return any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
 
 
 def _is_due_to_officers(books: Books, line: Line, match: Sequence[Line]) -> bool:
@@ -173,7 +176,7 @@ def _is_due_to_officers(books: Books, line: Line, match: Sequence[Line]) -> bool
 
 
 def _said_of_officer(books: Books, lines: Sequence[Line]) -> str:
-    said = _("对账单上的对方户名里，有和村干部相同的姓名；同名的不一定是本人。")
+    said = _("对账单上的对方户名里，有和现任或曾任村干部相同的姓名；同名的不一定是本人。")
     return said if _has_officer(books, lines) else ""
 
 
@@ -311,7 +314,7 @@ class OnlyAtBank(_BankFlag):
             if _has_officer(books, match)
             and any(x.row and not _is_due_to_officers(books, x, match) for x in match)
         ]:
-            reason = _("有的账只凭金额和银行对上，而对账单上的对方户名里有和村干部相同的姓名。")
+            reason = _("有的账只凭金额和银行对上，而对账单上的对方户名里有和现任或曾任村干部相同的姓名。")
             yield self.on_matches(books, reason, own)
         at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
         undone: dict[str, list[Sequence[Line]]] = {}

@@ -13,15 +13,22 @@ from typing import NamedTuple
 from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_in_full
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.parties import is_ours, may_be_ours, parties_of
+from generator._internal.checks.books.phrases.entry_parts import parts_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.flags.evidence.attached_invoices import Invoiced, has_bill, invoiced, with_receipts
+from generator._internal.flags.evidence.attached_invoices import (
+    Invoiced,
+    has_bill,
+    invoiced,
+    read_invoices,
+    with_receipts,
+)
 from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid
 from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
-from generator._internal.formats.invoices.invoice import FIELDS, Invoice
+from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.spoken_references import row_keys
@@ -197,6 +204,7 @@ class InvoiceShort(RedFlag):
     rule = N_(
         "一笔支出比它所附各张发票的价税合计多 {least} 元以上。只读到不含税金额的，按最高税率 13% 算。"
         "另附着读不出金额的收据或发票的，不比；说明里写着合同、清单、照片之类的不算收据。"
+        "写明了钱数的手续费，不超过 {fee} 元的，不用发票。红字发票比退回的钱多的，列为没有比对。"
     )
     why = N_("发票只能证明它写的那个数。")
     innocent = N_("还有发票没有附；一部分是付给农户的，没有发票。")
@@ -206,13 +214,15 @@ class InvoiceShort(RedFlag):
     names_persons = True
 
     least: Decimal = Decimal(1)
+    fee: Decimal = Decimal(50)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
         for one in books.once(invoiced):
             entry, most = one.entry, lowest_readings([one.limits])
             covered = None if most is None else max(sum(most.values(), Decimal(0)), Decimal(0))
-            if covered is not None and entry.amount - covered < self.least:
+            fee = sum(part.amount for part in parts_of(entry) if "手续费" in part.words)
+            if covered is not None and entry.amount - covered < self.least + (fee if fee <= self.fee else 0):
                 continue
             if covered is None or has_bill(books, one.unread):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")
@@ -226,6 +236,17 @@ class InvoiceShort(RedFlag):
                 excess=money(entry.amount - covered),
             )
             yield self.flag([entry.row], entry.amount - covered, message)
+        reason = _("有的红字发票比退回的钱多；看不出冲的是哪一张，也看不出其余的钱有没有重开发票。")
+        yield from self.unproved(books, reason, [x for x in _beyond_refunds(books) if x[1] >= self.least])
+
+
+def _beyond_refunds(books: Books) -> Iterator[tuple[Row, Decimal]]:
+    """Yield each row of money that came in, with what its invoices cancel beyond that."""
+    known = books.once(read_invoices)
+    for entry in books.entries if known else ():
+        if entry.is_income == (entry.amount > 0):
+            invoices = by_number(x for one in entry.row.receipts for x in known.get(one.sha256, ()))
+            yield entry.row, -sum(x.total or x.net or 0 for x in invoices) - abs(entry.amount)
 
 
 class InvoiceOtherBuyer(RedFlag):
@@ -238,7 +259,8 @@ class InvoiceOtherBuyer(RedFlag):
     rule = N_(
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
         "要整个名称都是才算本村：村名后面是人名、公司或养殖场的不是；看不出是不是的，列为没有比对。"
-        "同名的村和社区不一定是一家，也列为没有比对。一年里同一个购买方算一条。"
+        "同名的村和社区，和只写了省、市而没有写县的，不一定是一家，也列为没有比对。"
+        "一年里同一个购买方算一条。"
         "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
@@ -366,7 +388,7 @@ class InvoiceLate(RedFlag):
     question = N_("付款的时候凭的是什么？")
     rule = N_(
         "开票日期比付款晚 {invoice_days} 天以上。分次付的，从最后一次算起；一半以上早就付了的，列为没有比对。"
-        "开票日期比付款早一年以上的，也列为没有比对。金额是这些发票的，不超过付的钱。"
+        "开票日期比付款早一年以上的，和还没有到的，也列为没有比对。金额是这些发票的，不超过付的钱。"
     )
     why = N_("事后补开的发票，可能只是为了把账做平。")
     innocent = N_("先付款，完工或年底才开票；原来的发票开错了，重开过。")
@@ -416,6 +438,12 @@ class InvoiceLate(RedFlag):
         ]
         reason = _("有的发票是付款一年多以前开的；看不出是付旧欠，还是以前已经报过。")
         yield from self.unproved(books, reason, old)
+        to_come = [
+            (one.entry.row, one.entry.amount)
+            for one in books.once(invoiced)
+            if any(i.day and i.day > books.as_of for i in one.invoices)
+        ]
+        yield from self.unproved(books, _("有的发票，开票日期还没有到。"), to_come)
 
 
 class InvoiceInDoubt(RedFlag):

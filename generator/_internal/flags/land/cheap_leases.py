@@ -151,7 +151,7 @@ class LongCheapLease(RedFlag):
                 if lease.years == ENDLESS
                 else _("有 {years} 年").format(years=_short(lease.years))
             )
-            what = _("{name}（{area} 亩）") if lease.area else "{name}"
+            what = _("{name}（{area} 亩）") if lease.area and not lease.is_area_named else "{name}"
             rent = _("没有写租金") if lease.rent is None else _("一年租金 {rent} 元")
             message = _(
                 "「{what}」的期限{term}，{rent}（{years} 年以上、每亩 {per_mu} 元或一年 {yearly} 元以下就问，"

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from generator._internal.checks.books.minutes.meetings import Meeting
 from generator._internal.checks.books.negation import accomplished, affirmed
 from generator._internal.checks.books.newest_rows import newest_rows
-from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_of
+from generator._internal.checks.books.officers import OFFICER_ITEMS, officers_named, officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.household_names import head_of, kin_of, names_within
 from generator._internal.checks.books.resolutions import said_on
@@ -19,6 +19,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import are_apart, is_description, names_matter, party_of
 from generator._internal.flags.evidence.attached_invoices import has_bill
+from generator._internal.flags.evidence.shown_payees import ShownPayee, shown_payees
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
 from generator._internal.flags.officers.mentions import (
@@ -49,7 +50,10 @@ _YEAR = timedelta(366)
 
 
 class _Job(NamedTuple):
-    """Work that went to somebody named like an officer; ``key`` is its project's."""
+    """Work that went to somebody named like an officer; ``key`` is its project's.
+
+    ``source`` says where the name stands, if that is on an invoice or at the bank.
+    """
 
     mention: Mention
     row: Row
@@ -57,6 +61,7 @@ class _Job(NamedTuple):
     amount: Decimal
     about: str
     key: str = ""
+    source: str = ""
 
 
 class OfficerBuilder(RedFlag):
@@ -82,6 +87,7 @@ class OfficerBuilder(RedFlag):
         "不像工程款的办公费、水电费、差旅、退款、利息、分红、补偿、工资，和买东西一样；"
         "这类支出不到 {least} 元的，也不列为没有比对。会议只看此前两年到此后 120 天的。"
         "只在工程的备注里写到村干部的，列为没有比对；字号里又有他的名字的，照样问。"
+        "所附发票的销售方、对账单上唯一的收款人，也当作收款的一方；干部自己开的发票不算报销。"
     )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
@@ -119,7 +125,7 @@ class OfficerBuilder(RedFlag):
         for jobs in found.values():
             if sum(job.amount for job in jobs) >= self.least:
                 total, sums = sum_by_table((job.row, job.amount) for job in jobs)
-                message = jobs[0].mention.said_of(_("施工或收款的一方")) + sums
+                message = jobs[0].mention.said_of(_("施工或收款的一方")) + sums + _said_of_sources(jobs)
                 message += _("已有的会议记录里，没有看到写明由干部承揽的决议。")
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
         reason = _("有的支出收款人和村干部同名，按摘要不像工程款，没有附票据，无法核对。")
@@ -147,7 +153,8 @@ class OfficerBuilder(RedFlag):
         to those. Gifts whose payee is a post and no name are added to ``to_posts``.
         """
         for entry in books.payments if officers_of(books) else ():
-            payee = parties_of(books, entry).payee
+            shown = _officer_shown(books, entry)
+            payee = shown.name if shown else parties_of(books, entry).payee
             if entry.category in (*PAY, "福利慰问") and "工程款" not in entry.summary:
                 is_large_gift = (
                     entry.category not in PAY
@@ -172,7 +179,7 @@ class OfficerBuilder(RedFlag):
             )
             if is_advance and not is_works:
                 continue
-            is_firm = mention.person in party_of(payee) != mention.person
+            is_firm = mention.person in party_of(payee) != mention.person or (shown and shown.is_seller)
             if not (is_works or is_firm) and _BONUS.search(entry.summary):
                 bonuses.append((entry.row, entry.amount))
                 continue
@@ -182,9 +189,35 @@ class OfficerBuilder(RedFlag):
             is_expense = (is_spent and not is_works) or _PASSED_ON.search(entry.summary + entry.remark)
             if is_firm or not (is_expense or is_advance) or entry.amount >= self.passed_on:
                 key = next((key for _word, key in books.citations(entry.summary + entry.remark)), "")
-                yield _Job(mention, entry.row, entry.day, entry.amount, entry.summary, key)
+                yield _Job(
+                    mention,
+                    entry.row,
+                    entry.day,
+                    entry.amount,
+                    entry.summary,
+                    key,
+                    shown.source if shown else "",
+                )
             elif entry.amount >= self.least and not has_bill(books, entry.row.receipts):
                 repaid.append((entry.row, entry.amount))
+
+
+def _officer_shown(books: Books, entry: LedgerEntry) -> ShownPayee | None:
+    """Return the seller who is named like an officer, or else the bank's payee if the clerk's is not."""
+    for one in books.once(shown_payees).get(entry, ()):
+        is_new = one.is_seller or not officers_named(books, parties_of(books, entry).payee, entry.day)
+        if is_new and (mention := mention_in(books, one.name, entry.day, is_party=True)) and mention.officer:
+            return one
+    return None
+
+
+def _said_of_sources(jobs: list[_Job]) -> str:
+    return "".join(
+        _("就{rows}来说，这个姓名见于{source}。").format(
+            rows=title_of_rows([job.row for job in jobs if job.source == source]), source=source
+        )
+        for source in dict.fromkeys(job.source for job in jobs if job.source)
+    )
 
 
 def _remarked(books: Books) -> Iterator[tuple[Row, Decimal | None]]:

@@ -17,6 +17,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.books.wording import are_alike, plain, subject_of
 from generator._internal.checks.figures import money
+from generator._internal.flags.evidence.shown_payees import shown_payees
 from generator._internal.flags.payments.likeness import (
     PAY,
     POST,
@@ -109,6 +110,7 @@ class Hospitality(RedFlag):
         "这一条只认字眼：换了说法的吃喝送礼（只写酒的香型、度数，只写买了什么土产）查不出来，也不列为没有比对，要翻票据。"
         "只凭字面就不算的：接待信访、游客、群众，接待室的开支，和店名后面写着修路、水沟、维修、装修的。"
         "这时另有饭钱的字眼，或者收款方是饭馆的，仍然算。"
+        "所附发票的销售方、对账单上的户名，也当作收款方；发票上的货物不读。"
     )
     why = N_("很多地方规定村级零招待；吃喝常常记在办公费、会议费或其他支出里。")
     innocent = N_("给防汛抢险的人管饭。")
@@ -123,10 +125,18 @@ class Hospitality(RedFlag):
         """Yield a flag for each such payment."""
         due: list[tuple[Row, Decimal]] = []
         lodged: list[tuple[Row, Decimal]] = []
+        shown = books.once(shown_payees)
         for entry in books.payments:
             if entry.amount < self.least:
                 continue
             words, found = _hospitality_in(entry.summary, entry.remark, parties_of(books, entry).payee)
+            source = ""
+            for other in shown.get(entry, ()):
+                if not found:
+                    (words, found), source = (
+                        _hospitality_in(entry.summary, entry.remark, other.name),
+                        other.source,
+                    )
             if not found:
                 continue
             found = tuple(match for match in found if match.lastgroup != "inn") or found
@@ -139,12 +149,13 @@ class Hospitality(RedFlag):
             elif is_meal and entry.amount <= self.most and _MEALS_ARE_DUE.search(words):
                 due.append((entry.row, entry.amount))
             elif not (kinds == {None} and _is_landmark(entry.summary, found)):
-                message = _("{day} 付了 {amount} 元，摘要、备注或收款方里有「{word}」。")
+                message = _("{day} 付了 {amount} 元，{source}里有「{word}」。")
+                source = source or _("摘要、备注或收款方")
                 word = next((match for match in found if match.lastgroup), found[0])[0]
                 yield self.flag(
                     [entry.row],
                     entry.amount,
-                    message.format(day=entry.day, amount=money(entry.amount), word=word),
+                    message.format(day=entry.day, amount=money(entry.amount), source=source, word=word),
                 )
         reason = _("有的饭钱写着是给抢险的人、老人或学生的，谁吃的从记录里无法核对。")
         yield from self.unproved(books, reason, due)

@@ -106,7 +106,7 @@ class QuestionViews:
             return _("{day}了结").format(day=day(status.steps[-1].day))
         if days is None:
             since = question.flag.day
-            text = _("事情过去 {days} 天") if question.flag.is_dated else _("记录截至{day}，至今 {days} 天")
+            text = _("事情过去 {days} 天") if question.flag.is_dated else _("记录截至 {day}，至今 {days} 天")
             return text.format(days=(today - since).days, day=day(since)) if since < today else ""
         return _since_asked(status.state, days)
 

@@ -92,7 +92,9 @@ def lies_here(name: str, village: str, township: str, county: str) -> bool:
         if own is None:
             return False
         above = above[: own.start() + 1]
-    is_in_county = not _COUNTY.search(above) or re.search(f"{start}{shire}(?:{people}[县旗区市]|$)", above)
+    # A city or a province without the county may have such a village anywhere.
+    is_placed = _COUNTY.search(above) or re.search(".[省市州盟]|自治区", above)
+    is_in_county = not is_placed or re.search(f"{start}{shire}(?:{people}[县旗区市]|$)", above)
     return bool(is_in_county or not shire) and not lies_elsewhere(name, village, township, county)
 
 

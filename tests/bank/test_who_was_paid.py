@@ -1,0 +1,154 @@
+"""What the bank and the invoices show of a payment reaches the red flags on persons and meals."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from generator._internal.flags.find_flags import village_flags
+from generator._internal.formats.invoices.invoice import Invoice
+from generator._internal.records.invoice_file import invoice_content
+from tests.support.bank_village import Village
+from tests.support.counties import written
+from tests.support.flags.officers import roster
+from tests.support.invoices import NUMBER
+
+OFFICER, RECEIPT = "甲青松", f"发票 sha256:{'a' * 64}"
+
+
+def looked_at(root, entries, moves=(), *, payee="", end="2026-03", since="2021-04-18", **invoice):
+    """Return the flags by rule, and the notes; ``payee`` is that of the first entry."""
+    village = Village(root, *entries, end=end)
+    village.files |= roster(f"村民委员会,主任,{OFFICER},{since}", published=since)
+    if payee:
+        day, _summary, _category, income, expense = entries[0].split(",")[:5]
+        village.name(f"{day},{income or expense},{payee}")
+    if invoice:
+        content = invoice_content({"a" * 64: (Invoice(NUMBER, **invoice),)})
+        written(root, "content_private/dong/xi/_invoices/a.csv", content.decode())
+    if moves:
+        village.left(moves)
+    found = village_flags(village.books())
+    assert not found.failures and OFFICER not in repr((found.flags, found.not_compared))
+    return {flag.name: flag for flag in found.flags}, found.not_compared
+
+
+def noted(notes, rule):
+    return [note.amount for note in notes if note.name == rule and note.amount]
+
+
+@pytest.mark.parametrize(("name", "rule"), [(OFFICER, "officer-builder"), ("醉仙餐饮公司", "hospitality")])
+@pytest.mark.parametrize("source", ["发票", "对账单"])
+def test_a_name_that_only_the_bank_or_the_invoice_has_is_asked_about(tmp_path, name, rule, source):
+    shown = {"seller": name} if source == "发票" else {"moves": [("2026-01-05", -4720, f"转账@{name}")]}
+    flags, _notes = looked_at(tmp_path, [f"2026-01-05,购砂石,维修养护,,4720,,{RECEIPT}"], **shown)
+
+    assert flags[rule].amount == 4720 and source in flags[rule].message
+
+
+@pytest.mark.parametrize(("seller", "is_asked"), [("晨光文具店", False), (OFFICER, True)])
+def test_an_officer_may_be_repaid_for_a_shops_invoice_and_not_for_his_own(tmp_path, seller, is_asked):
+    entries, moves = (
+        [f"2026-01-05,购文具,办公费,,1720,,{RECEIPT}"],
+        [("2026-01-05", -1720, f"转账@{OFFICER}")],
+    )
+
+    assert ("officer-builder" in looked_at(tmp_path, entries, moves, seller=seller)[0]) == is_asked
+
+
+def test_an_officers_share_of_a_batch_does_not_make_him_its_payee(tmp_path):
+    moves = [("2026-01-05", -3100, f"代发@{name}") for name in (OFFICER, "周某某")]
+
+    assert "officer-builder" not in looked_at(tmp_path, ["2026-01-05,清淤劳务,维修养护,,6200"], moves)[0]
+
+
+@pytest.mark.parametrize(
+    ("day", "verb", "payee", "at_bank", "is_asked"),
+    [
+        ("2026-03-28", "退回", "宏达公司", False, True),
+        ("2026-01-20", "退回", "宏达公司", False, False),
+        ("2026-01-20", "退回", OFFICER, False, True),
+        ("2026-03-28", "冲销", "宏达公司", False, False),
+        ("2026-03-28", "冲销", "宏达公司", True, True),
+    ],
+)
+def test_money_that_came_back_was_out_all_the_same(tmp_path, day, verb, payee, at_bank, is_asked):
+    entries = ["2026-01-05,付修路款,工程建设,,90000", f"{day},{verb}1月5日修路款,工程建设,,-90000"]
+    moves = [("2026-01-05", -90000, f"转账@{payee}"), (day, 90000, f"转账@{payee}")] if at_bank else ()
+    flags, notes = looked_at(tmp_path, entries, moves, payee=payee)
+
+    assert [(name, one.amount, len(one.rows)) for name, one in flags.items()] == (
+        [("paid-and-returned", 90000, 2)] if is_asked else []
+    )
+    assert noted(notes, "paid-and-returned") == ([] if is_asked else [90000])
+    assert "没有算" not in repr(flags)
+
+
+def test_an_income_that_was_struck_out_is_named(tmp_path):
+    entries = ["2026-01-05,收卖树款,其他收入,9007,", "2026-02-20,冲销1月5日卖树款,其他收入,-9007,"]
+
+    assert noted(looked_at(tmp_path, entries)[1], "paid-and-returned") == [9007]
+
+
+def test_one_payment_to_another_party_is_one_flag_and_knows_a_later_officer(tmp_path):
+    entries, moves = (
+        ["2026-01-05,付宏达公司水泥款,维修养护,,2350"],
+        [("2026-01-05", -2350, f"转账@{OFFICER}")],
+    )
+    flags, _notes = looked_at(tmp_path, entries, moves, since="2026-04-18")
+
+    assert list(flags) == ["only-at-bank"] and flags["only-at-bank"].message.count("村干部") == 1
+
+
+@pytest.mark.parametrize(
+    ("payee", "party", "is_asked"),
+    [
+        ("东山供电所", "国网某省电力公司示范供电分公司", False),
+        ("东山水厂", "示范县自来水有限公司", False),
+        ("东山镇财政所", "示范县东山镇人民政府", False),
+        ("东山供电所", "示范县自来水有限公司", True),
+        ("东山供电所", "鑫鑫电力器材经营部", True),
+    ],
+)
+def test_a_local_office_may_bank_under_the_name_of_its_head(tmp_path, payee, party, is_asked):
+    moves = [("2026-01-05", -235, f"转账@{party}")]
+    flags, notes = looked_at(tmp_path, ["2026-01-05,缴费,水电费,,235"], moves, payee=payee)
+
+    assert bool(flags) == is_asked and noted(notes, "only-at-bank") == ([] if is_asked else [235])
+
+
+@pytest.mark.parametrize(("booked", "is_asked"), [(6, False), (7, True)])
+def test_a_quarters_fees_may_be_booked_at_once(tmp_path, booked, is_asked):
+    moves = [(f"2026-0{month}-25", -2, "短信服务费@") for month in (1, 2, 3)]
+
+    assert bool(looked_at(tmp_path, [f"2026-03-28,银行短信费,办公费,,{booked}"], moves)[0]) == is_asked
+
+
+@pytest.mark.parametrize(("fee", "is_asked"), [(5, False), (600, True)])
+def test_a_stated_transfer_fee_needs_no_invoice(tmp_path, fee, is_asked):
+    entries = [f"2026-01-05,购草籽（含转账手续费{fee}元）,环境卫生,,{1440 + fee},,{RECEIPT}"]
+
+    assert ("invoice-short" in looked_at(tmp_path, entries, total=Decimal(1440))[0]) == is_asked
+
+
+def test_a_short_invoice_names_the_refund_that_was_not_taken_off(tmp_path):
+    entries = [f"2026-01-05,购钢筋,维修养护,,4013,,{RECEIPT}", "2026-01-15,恒力公司退回差价,其他收入,700,"]
+    flags, _notes = looked_at(tmp_path, entries, payee="恒力公司", total=Decimal(3313))
+
+    assert "700.00 元像是退款" in flags["invoice-short"].message
+
+
+def test_a_red_invoice_above_its_refund_is_named(tmp_path):
+    entries = ["2026-01-05,购钢筋,维修养护,,4801", f"2026-01-15,退回钢筋款,维修养护,,-100,,{RECEIPT}"]
+
+    assert noted(looked_at(tmp_path, entries, total=Decimal(-4801))[1], "invoice-short") == [4701]
+
+
+def test_an_invoice_of_a_day_to_come_is_named(tmp_path):
+    entries = [f"2026-12-05,购钢筋,维修养护,,4801,,{RECEIPT}"]
+
+    assert noted(looked_at(tmp_path, entries, end="2026-12", day=date(2027, 1, 9))[1], "invoice-late") == [
+        4801
+    ]
