@@ -184,3 +184,12 @@ def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_ar
         assert sorted(made) == sorted(after)
         net = sum((move.net for move in manual.moves), Decimal(0))
         assert net == sum(row[2] for row in after) - sum(row[2] for row in before)
+
+
+def test_two_amounts_changed_under_their_vouchers_are_not_told_as_a_moved_row(config: CountyConfig) -> None:
+    before, after = (
+        month(*(f"2026-09-18,砍草,环境卫生,,{x}.00" for x in two)) for two in ((300, 450), (450, 600))
+    )
+
+    changed = [(3, "支出", "300.00", "450.00"), (4, "支出", "450.00", "600.00")]
+    assert edits(compared(config, before, after)) == ([], [], changed)

@@ -25,7 +25,11 @@ def pair_rows(
     """
     pairing = _Pairing(old, new, names, schema)
     said, day, lead = pairing.said, pairing.in_role("date"), pairing.in_role("lead")
-    for columns in (said + pairing.in_role("voucher"), said, lead and day + lead):
+    voucher = pairing.in_role("voucher")
+    pairing.pair_equal(said + voucher)
+    if voucher and lead:
+        pairing.pair_edited(day + lead, voucher)
+    for columns in (said, lead and day + lead):
         pairing.pair_equal(columns)
     if not (pairing.old and pairing.new):
         return pairing.pairs
@@ -36,6 +40,34 @@ def pair_rows(
             pairing.pair_equal([at for at in said if at not in edited], among=pairing.with_money())
     pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
     return pairing.pairs
+
+
+def edited_in_place(
+    old: Mapping[int, Row],
+    new: Mapping[int, Row],
+    matter: Sequence[int],
+    label: Sequence[int],
+    said: Sequence[int],
+) -> dict[int, int]:
+    """Pair the rows of one ``matter`` that all kept their ``label``, unless most say what another ``said``.
+
+    A corrected amount may by chance be what a like row had; that row has not moved.
+    """
+    groups: dict[Row, tuple[list[int], list[int]]] = {}
+    for side, rows in enumerate((old, new)):
+        for index, row in rows.items():
+            groups.setdefault(_cells(row, matter), ([], []))[side].append(index)
+    pairs: dict[int, int] = {}
+    for before, after in groups.values():
+        labels, known = [_cells(old[at], label) for at in before], {_cells(old[at], said) for at in before}
+        moved = sum(_cells(new[at], said) in known for at in after)
+        if 0 < 2 * moved <= len(after) and labels == [_cells(new[at], label) for at in after]:
+            pairs.update(zip(after, before, strict=True))
+    return pairs
+
+
+def _cells(row: Row, columns: Sequence[int]) -> Row:
+    return tuple(row[at] for at in columns)
 
 
 class _Pairing:
@@ -70,6 +102,13 @@ class _Pairing:
             for index in list(self.new) if among is None else filter(self.new.__contains__, among):
                 if equal := waiting.get(tuple(self.new[index][at] for at in compared)):
                     self._pair(index, equal.pop())
+
+    def pair_edited(self, matter: list[int], voucher: list[int]) -> None:
+        """Pair like rows that were changed under their numbers and vouchers."""
+        for index, former in edited_in_place(
+            self.old, self.new, matter, [self._key, *voucher], self.said
+        ).items():
+            self._pair(index, former)
 
     def pair_in_place(self, numbers: Sequence[str], last_step: int) -> None:
         """Pair the rows whose numbers moved as far as a neighbour's, those that agree most first.

@@ -5,11 +5,13 @@ A *draft* is a parsed table that is not written yet.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.text_table import normalise_number
 from generator._internal.formats.cells.amounts import is_plain_decimal
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.receipts.receipt_changes import key_of, moved_finding
@@ -47,6 +49,8 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     if not old:
         return draft, []
     records, moved = [], []
+    was = Counter(_payment(schema, dict(zip(names, row, strict=True))) for row in rows)
+    now = Counter(_payment(schema, record.cells) for record in draft.records)
     for record in draft.records:
         before = old.pop(key_of(schema, record.cells), None)
         if before is None:
@@ -56,6 +60,11 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         carried = {name: cells[name] for name in columns if not record.cells.get(name)}
         records.append(replace(record, cells={**record.cells, **carried}))
         moved += list(_moved_findings(draft, record, cells, columns[0]))
+        paid = _payment(schema, record.cells)
+        if draft.item.is_ledger and carried.get(schema.name_of(ROLE) or "") and 0 < was[paid] != now[paid]:
+            moved.append(
+                _finding(draft, config, "sheet-receipts-alike", key="、".join(key_of(schema, cells)))
+            )
     gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in old]
     return replace(draft, records=tuple(records)), [*moved, *gone]
 
@@ -73,6 +82,12 @@ def unmoved_receipt_findings(draft: ParsedTable, config: CountyConfig) -> Iterat
         before = dict(zip(names, old.get(key_of(schema, record.cells), ()), strict=False))
         if before and before[column] == record.cells.get(column):
             yield from _moved_findings(draft, record, before, column)
+
+
+def _payment(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
+    """Return what tells a row from others; vouchers do not, since clerks number them again."""
+    names = (schema.name_of(role) for role in _IDENTIFYING_ROLES if role != "voucher")
+    return tuple(normalise_number(cells.get(name, "")) for name in names if name)
 
 
 def _filled_rows(

@@ -9,12 +9,15 @@ from itertools import count
 
 from generator._internal.checks.row_rules import Continuous
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.renumbered_rows import edited_in_place
 from generator._internal.diff.running_numbers import is_cited
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import path_of
+from generator._internal.importer.write.keep_parties import Names, names_beside
 from generator._internal.importer.write.table_csv import Row, parse_table_rows
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.records.party_file import Parties
 
 _LONGEST_NUMBER = 6
 Cells = tuple[str, ...]
@@ -41,7 +44,7 @@ def with_kept_numbers(
     old, new = ([row[index] for row in rows] for rows in (before, after))
     if not _are_numbers(old) or not _are_numbers(new) or not _is_row_counter(draft.item, key, new):
         return draft
-    pairs = _pairs(draft.item, key, before, after)
+    pairs = _pairs(draft.item, key, before, after, names_beside(draft, content, config))
     if not pairs:
         return draft
     numbers = _numbers(old, new, pairs, {int(text) for text in referred if _are_numbers([text])})
@@ -66,7 +69,9 @@ def _is_row_counter(item: DisclosureItem, key: Field, numbers: Sequence[str]) ->
     return all(rule.column != key.name for rule in rules) or min(map(int, numbers)) == 1
 
 
-def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Sequence[Row]) -> dict[int, int]:
+def _pairs(
+    item: DisclosureItem, key: Field, before: Sequence[Row], after: Sequence[Row], names: Names
+) -> dict[int, int]:
     schema = item.schema
     compared = [
         column
@@ -86,9 +91,38 @@ def _pairs(item: DisclosureItem, key: Field, before: Sequence[Row], after: Seque
         index for role in ("person", "lead") for index, column in enumerate(compared) if column.role == role
     ]
     name = name_columns[0] if name_columns else None
-    return matched_rows(
-        contents(before), contents(after), name, distinctive, is_person=bool(schema.name_of("person"))
+    old, new = contents(before), contents(after)
+    pairs = _like_entries(old, new, compared, names) if item.is_ledger else {}
+    return matched_rows(old, new, name, distinctive, pairs, is_person=bool(schema.name_of("person")))
+
+
+def _like_entries(
+    old: Sequence[Cells], new: Sequence[Cells], fields: Sequence[Field], names: Names
+) -> dict[int, int]:
+    """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
+    every, pairs = list(range(len(fields))), dict[int, int]()
+    voucher = [at for at in every if fields[at].role == "voucher"]
+    matter = [at for at in every if fields[at].role in ("date", "lead")]
+    said = [at for at in every if at not in voucher]
+
+    def pair_named(columns: list[int], widths: Sequence[int] = (len(Parties()), 1)) -> None:
+        # By all the names, then by the payee. A row without any equals none of the other side.
+        for width in widths if all(names) else ():
+            before, after = (
+                [(*row, "\n".join(own.get(at, ())[:width]).strip() or nobody) for at, row in enumerate(rows)]
+                for rows, own, nobody in zip((old, new), names, ("", " "), strict=True)
+            )
+            _pair_equal(before, after, [*columns, len(fields)], pairs)
+
+    pair_named(every)
+    pair_named(said)
+    _pair_equal(old, new, every, pairs)
+    pair_named(matter, (1,))
+    left = (
+        {at: row for at, row in enumerate(rows) if at not in taken}
+        for rows, taken in ((old, set(pairs.values())), (new, set(pairs)))
     )
+    return pairs | edited_in_place(next(left), next(left), matter, voucher, said)
 
 
 def _numbers(
@@ -115,15 +149,16 @@ def matched_rows(
     new: Sequence[Cells],
     name: int | None,
     distinctive: Sequence[int],
+    known: Mapping[int, int],
     *,
     is_person: bool = False,
 ) -> dict[int, int]:
-    """Return the old index of each new row that the old version has, changed or not.
+    """Return the old index of each new row that the old version has, changed or not; some are ``known``.
 
     ``name`` is the column that says who or what a row is about; ``distinctive`` are the columns in which two
     different rows seldom agree. A person's name counts for more than the row's place, a summary for less.
     """
-    pairs: dict[int, int] = {}
+    pairs = dict(known)
     columns = range(len(new[0]) if new else 0)
     _pair_equal(old, new, columns, pairs)
     if name is not None:

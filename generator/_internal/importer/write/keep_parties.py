@@ -5,10 +5,12 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Sequence
+from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile, is_outside
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
@@ -29,6 +31,32 @@ from generator._internal.records.party_file import (
 from generator._internal.records.table_reader import TableReader
 
 _LONG_NUMBER = re.compile(r"(?:\d[ *-]*){7,}[Xx]?")
+# The parties of the stored rows and of a sheet's, by index.
+Names = tuple[dict[int, Parties], dict[int, Parties]]
+
+
+def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Names:
+    """Return who is named in the columns that ``draft`` has; ``stored`` is the ledger that it replaces."""
+    columns, path = {place for record in draft.records for place in record.parties}, _path_of(draft, config)
+    if not columns or path is None or not path.is_file():
+        return {}, {}
+    lines = read_party_lines(path.read_bytes(), draft.period.start.year) or ()
+    old = fit_lines(lines, entry_keys(read_csv(stored, "", TableReader(draft.item.schema))[0]))[0]
+    places = range(len(Parties()))
+    return (
+        {index: Parties(*(one[at] if at in columns else "" for at in places)) for index, one in old.items()},
+        {
+            index: Parties(*(_without_numbers(record.parties.get(at, "")) for at in places))
+            for index, record in enumerate(draft.records)
+        },
+    )
+
+
+def _path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
+    if (private := config.settings.private_content) is None:
+        return None
+    path = parties_path(private, draft.village.folder, draft.item.name, draft.stem)
+    return None if is_outside(path, private) else path
 
 
 def keep_parties(
@@ -40,10 +68,9 @@ def keep_parties(
         finding = Finding.of(code, Place(table.file), **facts)
         table.findings.append(CellFinding(finding, draft.sheet, is_routine=is_routine))
 
-    draft, private = table.draft, config.settings.private_content
+    draft, path = table.draft, _path_of(table.draft, config)
     is_named = any(name for record in draft.records for name in record.parties.values())
-    path = parties_path(private, draft.village.folder, draft.item.name, draft.stem) if private else None
-    if private is None or path is None or is_outside(path, private):
+    if path is None:
         if is_named:
             say("sheet-parties-unkept")
         return
@@ -63,6 +90,10 @@ def keep_parties(
             named[index] = parties
     if personal:
         say("sheet-parties-number", count=personal)
+    columns = {place for record in draft.records for place in record.parties}
+    stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
+    if columns and stayed:
+        say("sheet-parties-stayed", columns="、".join(HEADER[4 + at] for at in sorted(stayed)))
     if (named, []) == fit_lines(lines or [], keys):
         return
     overwrites = sum(
@@ -75,7 +106,6 @@ def keep_parties(
         return
     if overwrites:
         say("sheet-parties-replaced", count=overwrites)
-    columns = {place for record in draft.records for place in record.parties}
     if count := sum(any(name and at not in columns for at, name in enumerate(gone)) for gone in lost):
         say("sheet-parties-lost", count=count)
     if named:
@@ -92,6 +122,7 @@ def _carried(
     """Return the stored parties by index of the new row, and those whose row is gone or in doubt.
 
     A row keeps its number through an import, and is the same while two of day, summary and amount are.
+    A changed one is in doubt if another has what it had, or like rows came, went or changed places.
     """
     fitted, unfit = fit_lines(lines, old)
     rest = [line for line in lines if line.line in unfit]
@@ -99,14 +130,28 @@ def _carried(
     lost = [line.parties for line in rest if line.line in unfit]
     numbered = {key.number: index for index, key in enumerate(new)}
     before, after = (Counter(key[1:] for key in keys) for keys in (old, new))
+    was, now = _numbers_by_matter(old), _numbers_by_matter(new)
+    unsettled = {matter for matter, numbers in now.items() if was.get(matter, numbers) != numbers}
     for index, parties in fitted.items():
         told, at = old[index][1:], numbered.get(old[index].number)
-        is_certain = before[told] == after[told] or (before[told], after[told]) == (1, 0)
-        if is_certain and at is not None and sum(a == b for a, b in zip(told, new[at][1:], strict=True)) > 1:
+        tells = told if at is None else new[at][1:]
+        if tells == told:
+            is_certain = before[told] == after[told]
+        else:
+            is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
+            is_certain &= told[2] == tells[2] or told[:2] not in unsettled
+        if is_certain and at is not None and sum(a == b for a, b in zip(told, tells, strict=True)) > 1:
             carried[at] = parties
         else:
             lost.append(parties)
     return carried, lost
+
+
+def _numbers_by_matter(keys: Sequence[EntryKey]) -> dict[object, list[str]]:
+    found: dict[object, list[str]] = {}
+    for key in keys:
+        found.setdefault((key.day, key.summary), []).append(key.number)
+    return found
 
 
 def _without_numbers(name: str) -> str:

@@ -333,6 +333,12 @@ CELL_MEANINGS: dict[str, Wording] = {
         "warning",
         example="账.xlsx | count=2",
     ),
+    "sheet-parties-stayed": Wording(
+        N_("这张表里没有读到{columns}，留着的是以前记下的"),
+        N_("表上有、只是叫法不同的，请把表头改成这个叫法，再交一次"),
+        "warning",
+        example="账.xlsx | columns=经办人",
+    ),
     "sheet-parties-number": Wording(
         N_("有 {count} 行的对方、经办人或审批人里写着号码或别的个人信息，那一部分没有记下"),
         N_("这三列只写姓名或单位名称，不写账号、电话"),

@@ -775,6 +775,12 @@ SHEETS: dict[str, Wording] = {
         example="finance/2026-03.csv | added=0 | changed=1 | path=content/qingxi/qingshi/finance/2026-03.csv | removed=0",
     ),
     **CONSEQUENCES,
+    "sheet-receipts-alike": Wording(
+        N_("和 {key} 这一行日期、摘要、金额都一样的行多了或少了，它留着的票据可能是另一笔的"),
+        N_("请对照票据核对；不是这一笔的，用 cunwu attach --detach 去掉"),
+        "warning",
+        example="key=014",
+    ),
     "sheet-receipts-gone": Wording(
         N_("原来附了票据的一行（{key}）这张表里没有了，它的票据就不再公开"),
         N_("请核对是否漏了这一行；确实删去的，不用管；改了编号的，用 cunwu attach 附到新的一行"),

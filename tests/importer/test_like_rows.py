@@ -1,0 +1,94 @@
+"""Rows of one day and summary keep their own numbers, names and receipts, or the clerk is told."""
+
+from __future__ import annotations
+
+import csv
+from datetime import date
+
+import pytest
+
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.import_tables import ImportOptions, import_tables
+from tests.support.sample import lean_sample
+
+MONTH = "qingxi/qingshi/finance/2026-10"
+
+
+@pytest.fixture
+def root(tmp_path):
+    lean_sample(tmp_path, "finance", villages=("qingxi/qingshi",))
+    for path in (tmp_path / "content" / MONTH).parent.iterdir():
+        path.unlink()
+    (tmp_path / "content_private").mkdir(exist_ok=True)
+    return tmp_path
+
+
+def put(root, *rows, more=""):
+    """Import rows of voucher, amount and the columns ``more``; return the codes of the findings."""
+    head = [
+        "青石村村集体2026年10月银行存款日记账",
+        f"日期,摘要,类别,收入,凭证号,支出,{more}".rstrip(","),
+        "2026-10-01,期初,期初,9000,," + "," * (bool(more) + more.count(",")),
+    ]
+    sheet = "\n".join([*head, *(f"2026-10-18,砍草用工,环境卫生,,{row}" for row in rows)]).encode()
+    report = import_tables(
+        [("账.csv", sheet)], load_config(root), ImportOptions(replaces=True), date(2026, 11, 8)
+    )
+    assert report.placed[0].is_sound, report.all_findings()
+    return {found.finding.code for _file, found in report.all_findings()}
+
+
+def stored(root):
+    lines = (root / f"content_private/{MONTH}.parties.csv").read_text().splitlines()
+    return [f"{row['序号']} {row['金额'][:-3]} {row['对方']}".strip() for row in csv.DictReader(lines)]
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (["记-1,450", "记-2,600"], ["002 450", "003 600"]),
+        (["记-1,350", "记-2,600"], ["002 350 周一", "003 600 吴二"]),
+        (["记-1,450", "记-2,300"], ["003 450 吴二", "002 300 周一"]),
+        (["记-1,450"], ["003 450 吴二"]),
+        (["记-1,460"], ["002 460"]),
+    ],
+)
+def test_a_name_follows_a_changed_row_only_if_no_like_row_may_be_meant(root, rows, expected):
+    put(root, "记-1,300,周一", "记-2,450,吴二", more="收款人")
+    codes = put(root, *rows)
+
+    assert sorted(stored(root)) == sorted(expected)
+    assert ("sheet-parties-lost" in codes) == ("周一" not in str(expected))
+
+
+@pytest.mark.parametrize("second", ["记-1", "记-2"])
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (["记-1,300,吴二"], ["003 300 吴二"]),
+        (["记-1,320,吴二"], ["003 320 吴二"]),
+        (
+            ["记-1,300,郑三", "记-1,300,周一", "记-2,300,吴二"],
+            ["004 300 郑三", "002 300 周一", "003 300 吴二"],
+        ),
+    ],
+)
+def test_payees_tell_equal_rows_apart(root, second, rows, expected):
+    put(root, "记-1,300,周一", f"{second},300,吴二", more="收款人")
+    put(root, *rows, more="收款人")
+
+    assert sorted(stored(root)) == sorted(expected)
+
+
+def test_the_clerk_is_told_when_a_receipt_may_be_that_of_an_equal_row(root):
+    put(root, f"记-1,300,收据 sha256:{'a' * 64}", more="票据")
+
+    assert "sheet-receipts-alike" not in put(root, "记-1,300", "记-2,310")
+    assert "sheet-receipts-alike" in put(root, "记-1,300", "记-2,300")
+
+
+@pytest.mark.parametrize(("heading", "is_told"), [("报账人", False), ("负责人", True)])
+def test_the_clerk_is_told_of_names_that_stay_from_an_earlier_sheet(root, heading, is_told):
+    put(root, "记-1,300,周一,吴二", more="收款人,经办人")
+
+    assert ("sheet-parties-stayed" in put(root, "记-1,300,周一,郑三", more=f"收款人,{heading}")) == is_told
