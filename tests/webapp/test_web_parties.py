@@ -127,3 +127,18 @@ def test_the_countys_desk_sends_parties_to_the_lists_repository_alone() -> None:
     assert publishing.is_in_step()
     assert "甲施工队" in publishing.server_lists.git("show", f"main:{name}")
     assert "parties" not in publishing.server.git("log", "--all", "--name-only")
+
+
+def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk) -> None:
+    enrolled(clerk)
+    address = submitted(clerk, "佘大勇")
+    reviewed(clerk, address)
+    office = clerk.context.office
+
+    with pytest.raises(GitRefusedError, match="不要写是谁"):
+        office.undo(
+            office.submissions()[0].name, "报账员", "不是佘大勇", NOW, office.reviewers()[0].name, PASSPHRASE
+        )
+    page = clerk.put_in("账.csv", sheet("邝小芸").replace("水渠".encode(), "水沟".encode()))
+    assert "不要写是谁" in hand_in(clerk, page, reason="少记了邝小芸的", **_POSTING).text
+    assert "也换回这一份以前的" in clerk.get(address.replace("/review/", "/done/")).text

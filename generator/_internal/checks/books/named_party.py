@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.phrases.party_cells import has_aside, holds_more
 from generator._internal.checks.books.wording import legal_person, party_of, plain
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
@@ -125,6 +126,18 @@ def payees_named(payee: str) -> tuple[str, ...]:
     """Return the names in a row's private payee: 孙六 of 孙六等12户, and none of 保洁员."""
     names = _BETWEEN_NAMES.split(plain(payee))
     return tuple(x for x in names if x and (is_firm(x) or not _NO_NAME.search(party_of(x))))
+
+
+@lru_cache(maxsize=8_192)
+def persons_named(cell: str) -> tuple[str, ...]:
+    """Return what in a private cell may be a person's name, and is no firm, post or kind of people."""
+    words = re.split(r"\W|等.{0,5}$|村?副?(?:主任|书记|支书|会计|出纳|组长)|同意|代[签领]", plain(cell))
+    short = (x for x in words if 1 < len(x) <= _LONGEST_BARE_NAME + 1 and not _NO_NAME.search(x))
+    return tuple(x for x in short if not _WITHOUT_FORM.fullmatch(x) and _may_be_person(x))
+
+
+def _may_be_person(word: str) -> bool:
+    return not is_office(word) if word[0] in SURNAMES else len(word) > 2 and not is_firm(word)
 
 
 @lru_cache(maxsize=8_192)

@@ -9,6 +9,8 @@ import unicodedata
 from collections.abc import Iterable, Mapping
 from datetime import date
 
+from generator._internal.checks.books.named_party import persons_named
+from generator._internal.checks.books.wording import plain
 from generator._internal.desk.submissions.contacts import contacts_in, is_contacts_path, is_office_number
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
@@ -26,6 +28,8 @@ from generator._internal.privacy.scan.listed_names import names_listed
 from generator._internal.privacy.scan.scan_git import scan_message
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import office_phones
+from generator._internal.records.party_file import read_party_lines
+from generator._internal.records.source_file import PARTIES_SUFFIX
 
 LONGEST = 200
 _ROLE_LENGTH = 40
@@ -86,6 +90,25 @@ def reject_listed_names(text: str, versions: Iterable[tuple[TableLocation, bytes
             raise GitRefusedError(
                 _("原因里有名单上的姓名。原因会一直公开，请不要写是谁，例如改成「一户姓名写错，一户停发」。")
             )
+
+
+def reject_party_names(
+    text: str, record_roots: RecordRoots, tables: Iterable[TableLocation], handed_in: Iterable[bytes | None]
+) -> None:
+    """Raise GitRefusedError if a public ``text`` names a person who stands beside the village's ledgers.
+
+    ``handed_in`` are the files of parties that came with the ``tables``, or that these replaced.
+    """
+    if not text:
+        return
+    folders = {beside.path.parent for beside in map(record_roots.parties_beside, tables) if beside}
+    stored = (path.read_bytes() for folder in folders for path in folder.glob(f"*{PARTIES_SUFFIX}"))
+    lines = (line for content in (*stored, *handed_in) for line in read_party_lines(content or b"", 1) or ())
+    said = plain(text)
+    if any(name in said for line in lines for cell in line.parties for name in persons_named(cell)):
+        raise GitRefusedError(
+            _("原因里有收款人、经办人或审批人的姓名。原因会一直公开，请不要写是谁，例如改成「经办人写错」。")
+        )
 
 
 def reject_personal_data(

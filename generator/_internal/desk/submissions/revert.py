@@ -15,6 +15,7 @@ from generator._internal.desk.submissions.journal import note_files, write_files
 from generator._internal.desk.submissions.privacy_check import (
     reason_of,
     reject_listed_names,
+    reject_party_names,
     reject_personal_data,
     validate_role,
 )
@@ -121,17 +122,28 @@ class Revert:
             return True
         return False
 
+    def public_reason(self, number: str, reason: str) -> str:
+        """Return a reason that a revert may publish; raises GitRefusedError for any other."""
+        text = reason_of(reason, is_required=True)
+        self._reject_listed_names(self._find_submission(number), text)
+        return text
+
     def _reject_listed_names(
         self, stored: SubmissionRecord, reason: str, tables: Sequence[SubmittedVersions] = ()
     ) -> None:
-        """Refuse a reason that names a person on a submission's lists; ``tables`` are those read already."""
-        lists = [one for one in map(self._record_roots.locate, stored.message.paths) if one.item.is_private]
-        if lists and not tables:
+        """Refuse a reason that names a person on a list or beside a ledger; ``tables`` are read already."""
+        locations = list(map(self._record_roots.locate, stored.message.paths))
+        lists = [one for one in locations if one.item.is_private]
+        if (lists or any(entry.has_parties for entry in stored.message.sheets)) and not tables:
             read = self._contents_store.read([(stored.number, stored.commit, stored.message)])
             tables = read.get(stored.number, ())
         versions = [(t.location, text) for t in tables for text in (t.before, t.ours, t.now)]
         versions += [(one, one.path.read_bytes()) for one in lists if one.path.is_file()]
         reject_listed_names(reason, versions)
+        parties = self._contents_store.parties(stored.number, stored.commit, tables)
+        reject_party_names(
+            reason, self._record_roots, locations, (x for one in parties for x in (one.before, one.ours))
+        )
 
     def _find_submission(self, number: str) -> SubmissionRecord:
         self._record_roots.main_repository.branch()

@@ -411,6 +411,10 @@ class SubmissionService:
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
             return self._revert.reject(name, reviewer, passphrase, reason, moment)
 
+    def public_reason(self, name: str, reason: str) -> str:
+        """Return a reason that a revert may publish; raises GitRefusedError for any other."""
+        return self._revert.public_reason(name, reason)
+
     def undo(
         self,
         name: str,

@@ -17,6 +17,7 @@ from generator._internal.desk.submissions.contacts import CONTACTS, STEM, requir
 from generator._internal.desk.submissions.privacy_check import (
     reason_of,
     reject_listed_names,
+    reject_party_names,
     reject_personal_data,
     validate_cell,
     validate_line,
@@ -166,6 +167,7 @@ def _submit(
     paths = {new.entry.path for new in incoming}
     waiting = [(record, tables) for record, tables in waiting if paths & set(record.message.paths)]
     parties = _party_files(record_roots, incoming)
+    reject_party_names(reason, record_roots, (new.location for new in incoming), parties.values())
     _refuse_erased(incoming, record_roots, parties)
     refuse_outside(record_roots, [new.location for new in incoming if new.committed is None])
     theirs_too = [(tables, contents_store.parties(one.number, one.commit, tables)) for one, tables in waiting]

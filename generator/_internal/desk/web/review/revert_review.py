@@ -23,7 +23,7 @@ from generator._internal.model.resource import Package, RegisterKind
 class RevertReview:
     """One table of a revert; ``changes`` lead from ``now`` to ``after``.
 
-    ``references`` name the questions and citations whose row goes or changes.
+    ``references`` name the questions and citations whose row goes or changes, and say if parties go back.
     """
 
     now: TableReview | None
@@ -36,7 +36,7 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
     """Return what a revert does, also to later periods; persons appear only if they will be displayed."""
     snapshot, office = context.snapshot(), context.office
     bases, registered = office.bases_of(submission.name), office.registers_of(submission.name)
-    reviews, tables = [], []
+    reviews, tables, parties = [], [], office.parties_of(submission.name)
     for path, now, _ours in office.tables_of(submission.name):
         if village := village_of(path, snapshot):
             numbers = contact_changes(village, path, now, bases[path] or b"")
@@ -65,6 +65,8 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
         for location, now, base in own:
             shown = review_of(present, location, now) if now else None
             references = moved_references(package, reverted, [(location.item, location.stem)])
+            if location.display_path in parties:
+                references = [*references, _("不公开的对方、经办人、审批人，也换回这一份以前的。")]
             if not base:
                 gone = TableReview(location.title, (_gone_text(reverted, location, is_nil=not now),))
                 reviews.append(RevertReview(shown, gone, references=references))

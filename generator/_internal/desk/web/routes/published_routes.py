@@ -25,7 +25,6 @@ from flask import (
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.desk.submissions.privacy_check import reason_of
 from generator._internal.desk.submissions.revert_balances import UnconfirmedRevertError
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
@@ -132,7 +131,8 @@ def undo(name: str) -> AnyResponse:
         if context.county_desk is None or submission.state is not SubmissionStatus.LANDED:
             return _undo(submission, role, reason)
         _require_unchanged(submission)
-        context.follow_ups().put(name, FollowUpKind.REVERT, FollowUp(role, {"reason": reason_of(reason)}))
+        reason = context.office.public_reason(submission.name, reason)
+        context.follow_ups().put(name, FollowUpKind.REVERT, FollowUp(role, {"reason": reason}))
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
     flash(_("已请监委会签字，还没有撤回。"))
