@@ -22,7 +22,7 @@ from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
-from tests.support.bank_village import OPENING, Village
+from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties, roster
 

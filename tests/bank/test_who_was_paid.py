@@ -10,8 +10,8 @@ import pytest
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
-from tests.support.bank_village import Village
 from tests.support.counties import written
+from tests.support.flags.bank_village import Village
 from tests.support.flags.officers import roster
 from tests.support.invoices import NUMBER
 
