@@ -152,3 +152,37 @@ def test_an_invoice_of_a_day_to_come_is_named(tmp_path):
     assert noted(looked_at(tmp_path, entries, end="2026-12", day=date(2027, 1, 9))[1], "invoice-late") == [
         4801
     ]
+
+
+@pytest.mark.parametrize(
+    ("summary", "remark", "is_doubted"),
+    [
+        ("付赵大山 钱二河 孙三江清沟工钱", "", True),
+        ("付赵大山和钱二河清沟工钱", "", True),
+        ("付赵大山，钱二河清沟工钱", "", True),
+        ("发9家占地赔偿", "", True),
+        ("发三组农户土地流转费", "", True),
+        ("付清沟工钱", "共15人", True),
+        ("报销袁小兵垫付永兴五金店灯泡款", "", True),
+        ("付清沟工钱", "村民代表会议31人通过", False),
+        ("付黄沙和石子款", "", False),
+    ],
+)
+def test_money_for_others_that_went_to_one_person_waits_for_a_word(tmp_path, summary, remark, is_doubted):
+    entries, moves = [f"2026-01-05,{summary},其他支出,,345,{remark}"], [("2026-01-05", -345, "转账@袁小兵")]
+    flags, notes = looked_at(tmp_path, entries, moves, payee="袁小兵")
+
+    assert not flags and noted(notes, "only-at-bank") == ([345] if is_doubted else [])
+
+
+def test_tax_may_go_to_the_treasurys_clearing_account(tmp_path):
+    moves = [("2026-01-05", -46, "扣税@待报解预算收入")]
+
+    assert not looked_at(tmp_path, ["2026-01-05,缴印花税,其他支出,,46"], moves, payee="税务局")[0]
+
+
+def test_a_payment_that_was_booked_long_after_the_bank_made_it_is_named(tmp_path):
+    entries = ["2026-02-27,付宏达公司水泥款,维修养护,,4873", "2026-02-28,电费,水电费,,31"]
+    moves = [("2026-01-02", -4873, "水泥款@宏达公司"), ("2026-02-28", -31, "电费@")]
+
+    assert noted(looked_at(tmp_path, entries, moves)[1], "only-at-bank") == [4873]

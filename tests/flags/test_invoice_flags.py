@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.flags.evidence import invoices as rules
+from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.payments.receipts import ReceiptTwice
 from generator._internal.formats.invoices.invoice import Invoice
@@ -21,7 +22,7 @@ from tests.support.invoices import NUMBER, OTHER
 
 RULES = (
     ReceiptTwice,
-    rules.InvoiceOverused,
+    InvoiceOverused,
     rules.InvoiceShort,
     rules.InvoiceOtherBuyer,
     rules.InvoiceOtherSeller,
@@ -118,7 +119,7 @@ def test_a_trace_raises_one_flag_and_an_innocent_payment_none(
 
 def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
     rule, villages = (
-        rules.InvoiceOverused(),
+        InvoiceOverused(),
         [books(tmp_path, "01 500 b", slug=slug) for slug in ("xi", "bei", "nan")],
     )
     facts = [fact for village in villages for fact in rule.facts(village)]
@@ -126,12 +127,12 @@ def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
     files = [fact for village in villages for fact in ReceiptTwice().facts(village)]
 
     assert list(ReceiptTwice().compare(files, villages[0].config)) == []
-    assert list(rule.compare(facts[:2], villages[0].config)) == []
+    assert set(map(type, rule.compare(facts[:2], villages[0].config))) == {NotCompared}
     assert [flag.amount for flag in rule.compare(facts, villages[0].config)] == [500] * 3
 
 
 def test_a_village_is_told_of_an_invoice_that_it_has_and_of_the_villages_that_have_it(tmp_path: Path):
-    rule, entries = rules.InvoiceOverused(), {"xi": "01 900 b", "bei": "01 900 bc", "nan": "01 900 c"}
+    rule, entries = InvoiceOverused(), {"xi": "01 900 b", "bei": "01 900 bc", "nan": "01 900 c"}
     villages = [books(tmp_path, entry, slug=slug) for slug, entry in entries.items()]
 
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
@@ -142,12 +143,15 @@ def test_a_village_is_told_of_an_invoice_that_it_has_and_of_the_villages_that_ha
 
 
 def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):
-    rule = rules.InvoiceOverused()
+    rule = InvoiceOverused()
     villages = [books(tmp_path, "01 500 c", "02 100 ac"), books(tmp_path, "01 500 c", slug="bei")]
 
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
 
-    assert sorted((flag.village, flag.amount) for flag in flags) == [("bei", 500), ("xi", 500)]
+    assert sorted((flag.village, flag.amount) for flag in flags if not isinstance(flag, NotCompared)) == [
+        ("bei", 500),
+        ("xi", 500),
+    ]
 
 
 @pytest.mark.parametrize(
@@ -157,8 +161,8 @@ def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payment
         (rules.InvoiceOtherBuyer, ["01 1000 b"], None),
         (rules.InvoiceOtherSeller, ["01 1000 a"], None),
         (rules.InvoiceShort, ["01 1300 a9"], 1300),
-        (rules.InvoiceOverused, ["01 1300 9"], None),
-        (rules.InvoiceOverused, ["01 700 1", "02 600 1"], 1300),
+        (InvoiceOverused, ["01 1300 9"], None),
+        (InvoiceOverused, ["01 700 1", "02 600 1"], 1300),
         (rules.InvoiceLate, ["01 500 0"], None),
     ],
 )
@@ -180,3 +184,30 @@ def test_one_overused_invoice_gives_one_flag_with_its_excess(tmp_path: Path):
     assert [(one.name, one.amount, one.joined) for one in flags] == [
         ("invoice-overused", 300, ("receipt-twice",))
     ]
+
+
+@pytest.mark.parametrize(("copies", "field"), [("26", "销售方"), ("af", "开票日期"), ("ab", "")])
+def test_copies_of_one_invoice_on_two_payments_must_agree(tmp_path, copies, field):
+    flags = rules.InvoiceInDoubt().find(books(tmp_path, f"01 600 {copies[0]}", f"03 400 {copies[1]}"))
+
+    assert [(x.amount, len(x.rows), field in x.message) for x in flags] == (
+        [(1000, 2, True)] if field else []
+    )
+
+
+def test_an_invoice_that_two_villages_share_within_its_amount_is_named_in_both(tmp_path):
+    rule, both = InvoiceOverused(), [books(tmp_path, "01 400 a", slug=slug) for slug in ("xi", "nan")]
+    notes = rule.compare([fact for one in both for fact in rule.facts(one)], both[0].config)
+
+    assert [(x.village, x.amount, "第 3 行" in x.reason) for x in notes] == [
+        ("xi", 400, True),
+        ("nan", 400, True),
+    ]
+
+
+def test_an_invoice_that_is_used_again_after_a_refund_is_named(tmp_path):
+    found = InvoiceOverused().find(
+        books(tmp_path, "01 1000 a", "02 -1000 7 退回修水渠款", "04 950 a 购防护网")
+    )
+
+    assert [(type(x), x.amount) for x in found] == [(NotCompared, 950)]

@@ -19,6 +19,7 @@ from generator._internal.checks.books.named_party import (
     names_another,
     payees_named,
 )
+from generator._internal.checks.books.phrases.named_months import without_meetings
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
 from generator._internal.messages import N_
@@ -32,11 +33,12 @@ _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
 _BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
 _COUNT = lazy_regex(
-    r"(?<![第\d.每])(\d{1,5}|[一二两三四五六七八九十百]+)[余多]?个?(?:[户人名位]|农户|村民|党员)(?![均次])"
+    r"(?<![第\d.每])(\d{1,5}|[一二两三四五六七八九十百]+)[余多]?个?(?:[户人名位]|家(?![具电庭])|农户|村民|党员)(?![均次])"
 )
 _SEVERAL = lazy_regex(
     rf"[等各][农户人]|名单|花名册|(?:发放|工资|补[贴助偿]|分配|签领|领款)(?:明细)?(?:表|清册)|(?:村|两委)干部.*(?:报酬|工资)"
     rf"|(?:^|[付发给(:])(?!付)[{SURNAMES}]\w\w?(?:、[{SURNAMES}]\w|等[^\W级])"
+    rf"|(?:^|[付发给(:])(?!付)[{SURNAMES}]\w\w[和及与,/][{SURNAMES}]\w|[组村社](?:农户|村民|群众)(?![{SURNAMES}]|[委小代会])"
 )
 # What is bought for several persons is paid to one.
 _BOUGHT = lazy_regex("^(?!.*(?:补[贴助偿]|工资|报酬|分红)).*(?:餐|住宿|车费|保险|体检|[购买品]|物资)")
@@ -57,11 +59,16 @@ def contradiction(lines: Iterable[Line]) -> str:
         if bank[0].amount > 0:
             return N_("账上是存现或内部转账，银行是别人转来的")
         return N_("账上是提现或内部转账，银行是付给别人")
-    if any(names_another(row.text, row.party, line.party) for row in book for line in bank):
+    if any(names_another(_on_payee(row), row.party, line.party) for row in book for line in bank):
         return N_("银行的对方不是账上写的那一个")
     if len({party_of(line.party) for line in bank}) > 1 and not _is_one_batch(bank, book[0]):
         return N_("银行的几笔对方不同，也不像同一批")
     return ""
+
+
+def _on_payee(row: Line) -> str:
+    """Return a row's summary, unless it repays its payee, and so names only the shop that he paid."""
+    return "" if row.party and f"{row.party}垫" in row.text else row.text
 
 
 def doubt(match: Sequence[Line], last_day: date) -> str:
@@ -134,10 +141,16 @@ def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
 def _heads(row: Line) -> int:
     """Return to how many persons a row says, at least, that its money went."""
     papers = (row.row.text("备注"), *(one.caption for one in row.row.receipts)) if row.row else ()
-    said = plain(f"{'' if _BOUGHT.search(row.text) else row.text}|{row.party}")
+    remark = without_meetings(papers[0]) if papers else ""
+    said = plain(f"{'' if _BOUGHT.search(row.text) else f'{_with_commas(row.text)}|{remark}'}|{row.party}")
     counts = [int(x) if x.isdigit() else 1 + (x != "一") for x in _COUNT.findall(said)]
     is_several = row.is_listed or row.party.endswith("等") or _SEVERAL.search("|".join((said, *papers)))
     return max(counts, default=2 if is_several else 1)
+
+
+def _with_commas(text: str) -> str:
+    """Return ``text`` with a comma for each space that may stand between two names."""
+    return re.sub(rf"\s+(?=[{SURNAMES}])", "、", text)
 
 
 def _other_party(row: Line, bank: Sequence[Line]) -> str:

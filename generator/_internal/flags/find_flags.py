@@ -18,9 +18,9 @@ from generator._internal.flags.evidence.bank_statements import OnlyAtBank, OnlyI
 from generator._internal.flags.evidence.invoices import (
     InvoiceOtherBuyer,
     InvoiceOtherSeller,
-    InvoiceOverused,
     InvoiceShort,
 )
+from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
 from generator._internal.flags.flag_ids import with_ids
 from generator._internal.flags.flagged_rows import forget_tables, without_leaks, without_officers
 from generator._internal.flags.income.overpaid import ProjectOverpaid

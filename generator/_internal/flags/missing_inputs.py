@@ -16,9 +16,9 @@ from generator._internal.flags.evidence.invoices import (
     InvoiceLate,
     InvoiceOtherBuyer,
     InvoiceOtherSeller,
-    InvoiceOverused,
     InvoiceShort,
 )
+from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant

@@ -6,6 +6,7 @@ from generator._internal.flags.balances.carried_balances import BalanceNotCarrie
 from generator._internal.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.flags.evidence import invoices
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
+from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
 from generator._internal.flags.income import overpaid, pay, unbooked
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
@@ -110,7 +111,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     OnlyInLedger,
     BankBalanceDiffers,
     # Invoices.
-    invoices.InvoiceOverused,
+    InvoiceOverused,
     invoices.InvoiceShort,
     invoices.InvoiceOtherBuyer,
     invoices.InvoiceOtherSeller,

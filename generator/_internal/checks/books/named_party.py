@@ -55,6 +55,7 @@ _GO_BETWEEN = lazy_regex(
 _PASSAGE = lazy_regex(
     "(?=.*(?:代[发付收理]|批量|清算|过渡))"
     "(?:代[发付收理扣]|批量|清算|过渡|待|其他|应付|工资|补贴|业务|资金|款项?|转账|内部|暂挂|专用|中间)+[专账]?户?"
+    r"|待(?:报解|结算)(?:中央|地方|共享)*(?:预算收入|财政款项)(?:[专账]?户)?"
 )
 # What follows the trade in the name of a firm that is of that trade.
 _AFTER_TRADE = (

@@ -19,6 +19,7 @@ from generator._internal.bank.reconcile import Outstanding, Reconciliation, reco
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
@@ -237,10 +238,13 @@ class OnlyAtBank(_BankFlag):
         "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是干部报酬的，列为没有比对；"
         "发给许多人的分红、补贴不算。"
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
+        "银行付出 {late} 天以后才记账的，列为没有比对。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
     look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
+
+    late: int = 30
 
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each line, and one for a month's fees and interest."""
@@ -252,6 +256,10 @@ class OnlyAtBank(_BankFlag):
                 reason = _("{entity}有 {count} 个月没有对账单，没有比对")
                 yield self.not_compared(books, reason.format(entity=translate_term(entity), count=count))
         yield from self._unconfirmed(books, results)
+        reason = _("有的钱从银行付出去，过了 {late} 天以上才记账；看不出是不是事后找的名目。")
+        yield from self.unproved(
+            books, reason.format(late=self.late), list(self._booked_late(results).items())
+        )
         for result in results:
             if _is_wrongly_marked(books, result):
                 reason = _("{month}现在对不平，网页上却还写着「已与银行对账」，请重新对账")
@@ -285,6 +293,7 @@ class OnlyAtBank(_BankFlag):
                 said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
                 if equal := _equal_to(books, result, lines[0]):
                     message += _said_of_equal(lines[0], equal)
+                    message += _("请先问这两笔是不是一回事，钱实际给了谁、从谁来。")
                     lines.append(equal)
                 message += "" if _is_next_month(result, equal) else said
                 message += "" if group is charges else _said_of_opposite(books, result, lines[0])
@@ -301,6 +310,15 @@ class OnlyAtBank(_BankFlag):
                     rows,
                     is_likely,
                 )
+
+    def _booked_late(self, results: Sequence[Reconciliation]) -> dict[Row, Decimal]:
+        paid = (x for one in results for x in one.outstanding if not x.line.row and x.line.amount < 0)
+        return {
+            x.row: abs(x.amount)
+            for item in paid
+            for x in item.later
+            if x.row and x.kind is not LineKind.FEE and (x.day - item.line.day).days > self.late
+        }
 
     def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[NotCompared]:
         """Yield notes on the matches that wait for a person's word, and on what a bank is said to undo."""

@@ -1,14 +1,10 @@
-"""Red flags from what invoices say: used beyond their amount, too small, another body's, late, in doubt."""
+"""Red flags from what invoices say: too small, another body's, late, in doubt."""
 
 from __future__ import annotations
 
-import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
-from itertools import groupby
-from typing import NamedTuple
 
 from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_in_full
 from generator._internal.checks.books.negation import affirmed
@@ -17,181 +13,26 @@ from generator._internal.checks.books.phrases.entry_parts import parts_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
-from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.evidence.attached_invoices import (
     Invoiced,
     has_bill,
     invoiced,
     read_invoices,
-    with_receipts,
 )
-from generator._internal.flags.evidence.invoice_cover import Limits, lowest_readings, overpaid
-from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
-from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
-from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number
+from generator._internal.flags.evidence.invoice_cover import lowest_readings
+from generator._internal.flags.red_flag import RedFlag
+from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number, joined
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
-from generator._internal.model.spoken_references import row_keys
+from generator._internal.model.flag import Flag, NotCompared
 
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
-_PAID_BACK_WITHIN, _MOST_ROWS, _YEAR = 180, 20, 365
-_GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
-
-
-class LedgerInvoices(NamedTuple):
-    """A ledger's payments with invoices, packed since a county has very many.
-
-    Each line of ``payments`` is line, key, day, amount, the digests of the row and its receipts, and
-    number=limit for each invoice, between tabs.
-    """
-
-    village: str
-    stem: str
-    file: str
-    title: str
-    payments: str
+_PAID_BACK_WITHIN, _YEAR = 180, 365
+GENUINE = N_("发票原件，并在税务机关的发票查验平台上查这个号码。")
 
 
 def _share(entry: LedgerEntry, invoices: Iterable[Invoice]) -> Decimal:
     """Return how much of a payment rests on ``invoices``; all of it if the amount of one is unknown."""
     return min(entry.amount, sum((abs(one.most or entry.amount) for one in invoices), Decimal(0)))
-
-
-def _most_shared(limits: Iterable[Limits]) -> str:
-    return Counter(number for one in limits for number in one).most_common(1)[0][0]
-
-
-class InvoiceOverused(CountyRedFlag[LedgerInvoices]):
-    """One invoice number on payments that together exceed it, in one village or in several."""
-
-    name = "invoice-overused"
-    kind = N_("重复报销")
-    title = N_("一张发票报了不止它的金额")
-    question = N_("这几笔支出为什么用同一张发票？")
-    rule = N_(
-        "同一个发票号码附在几笔支出上，不论哪个月、哪个村，也不论是不是同一个文件，这几笔加起来超过所附发票的价税合计。"
-        "一张发票只抵它所附的那几笔。只读到不含税金额的，按最高税率 13% 算。分次付、合起来不超过的不算。"
-    )
-    why = N_("电子发票可以反复打印，每一份都像原件。")
-    innocent = N_("附错了文件；其中一笔另有发票，还没有附。")
-    look_at = _GENUINE
-    needs = (LEDGER,)
-    reads_parties = False
-    names_persons = True
-
-    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each invoice that one village has overpaid; the last payment comes first."""
-        uses = books.once(invoiced)
-        for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
-            group = [uses[index] for index in indexes]
-            paid = sum((one.entry.amount for one in group), Decimal(0))
-            number = _most_shared(one.limits for one in group)
-            if covered is None:
-                reason = _("尾号 {number} 的发票附在几笔支出上，发票的金额不明，没有比对")
-                shared = [(one.entry.row, one.entry.amount) for one in group]
-                yield from self.unproved(books, reason.format(number=number[-8:]) + _("。"), shared)
-            else:
-                rows = [one.entry.row for one in reversed(group)]
-                yield self.flag(
-                    rows, paid - covered, _overuse(number, len(group), paid, covered), subject=number
-                )
-        unread = [one for one in books.once(with_receipts) for r in one.unread if "发票" in r.caption]
-        yield from _unread(
-            self, books, _("有 {count} 张发票没有读出号码，没有比对").format(count=len(unread)), unread
-        )
-
-    def facts(self, books: Books) -> Iterator[LedgerInvoices]:
-        """Yield the payments with invoices, ledger by ledger."""
-        ordered = sorted(books.once(invoiced), key=lambda one: one.entry.row.resource.path)
-        for _path, grouped in groupby(ordered, key=lambda one: one.entry.row.resource.path):
-            payments = list(grouped)
-            ledger = payments[0].entry.row.resource
-            keys, lines = row_keys(ledger.table, ledger.table.schema), []
-            for one in payments:
-                entry, row = one.entry, one.entry.row
-                limits = (f"{n}={'' if most is None else most}" for n, most in one.limits.items())
-                digests = " ".join(
-                    (digest_with_parties(books, row, entry), *(r.sha256 for r in row.receipts))
-                )
-                cells = row.line, keys[row.index], entry.day, entry.amount, digests, *limits
-                lines.append("\t".join(map(str, cells)))
-            yield LedgerInvoices(books.village.slug, ledger.stem, ledger.path, ledger.title, "\n".join(lines))
-
-    def compare(self, facts: Sequence[LedgerInvoices], config: CountyConfig) -> Iterator[Flag]:
-        """Yield a flag in each village whose invoice, with another village's payments, is exceeded."""
-        uses = list(_shared_between_villages(facts))
-        for indexes, covered in overpaid([use[2] for use in uses], [use[3] for use in uses]):
-            group = sorted((uses[index] for index in indexes), key=lambda use: use[1], reverse=True)
-            rows, days, amounts, limits = zip(*group, strict=True)
-            paid, number = sum(amounts, Decimal(0)), _most_shared(limits)
-            villages = {row.village: at for at, row in reversed(list(enumerate(rows)))}
-            if len(villages) == 1:
-                continue
-            holders: dict[str, set[str]] = {}
-            for row, numbers in zip(rows, limits, strict=True):
-                for one in numbers:
-                    holders.setdefault(one, set()).add(row.village)
-            widest = sorted(holders, key=lambda one: (-len(holders[one]), one != number))
-            excess = _("发票的金额不明。") if covered is None else _excess(len(group), paid, covered)
-            for village, at in villages.items():
-                own = next(one for one in widest if village in holders[one])
-                message = _spread(own, len(holders[own]), len(villages)) + excess
-                others = (row for row in rows[:_MOST_ROWS] if row is not rows[at])
-                amount = amounts[at] if covered is None else paid - covered
-                yield Flag(
-                    self.name,
-                    village,
-                    number,
-                    days[at],
-                    amount,
-                    message,
-                    (rows[at], *others),
-                    covered is None,
-                )
-
-
-def _shared_between_villages(
-    facts: Sequence[LedgerInvoices],
-) -> Iterator[tuple[FlaggedRow, date, Decimal, Limits]]:
-    """Yield the payments of the villages that have a number in common with another."""
-    owners, shared = dict[str, str](), set[str]()
-    for ledger in facts:
-        for number in re.findall(r"([^\t]*)=", ledger.payments):
-            if owners.setdefault(number, ledger.village) != ledger.village:
-                shared |= {owners[number], ledger.village}
-    for ledger in (ledger for ledger in facts if ledger.village in shared):
-        for text in ledger.payments.split("\n"):
-            line, key, day, paid, digests, *invoices = text.split("\t")
-            entered, *receipts = digests.split()
-            parts = (one.rpartition("=") for one in invoices)
-            place = (ledger.village, LEDGER, ledger.stem, ledger.file, int(line), key, ledger.title)
-            row = FlaggedRow(
-                *place, short_digest(entered, *invoices), payment_cells(day, paid), tuple(receipts)
-            )
-            yield (
-                row,
-                date.fromisoformat(day),
-                Decimal(paid),
-                {n: Decimal(m) if m else None for n, _s, m in parts},
-            )
-
-
-def _spread(number: str, holders: int, tied: int) -> str:
-    """Return in how many villages an invoice is, and how many are ``tied`` to it through other invoices."""
-    said = _("尾号 {number} 的发票在 {count} 个村的账上都附着。").format(number=number[-8:], count=holders)
-    more = _("连同和它附在一起的别的发票，共牵涉 {count} 个村。").format(count=tied)
-    return said + more if tied > holders else said
-
-
-def _excess(count: int, paid: Decimal, covered: Decimal) -> str:
-    text = _("{count} 笔支出共付 {paid} 元，所附发票至多 {covered} 元，多出 {excess} 元。")
-    return text.format(count=count, paid=money(paid), covered=money(covered), excess=money(paid - covered))
-
-
-def _overuse(number: str, count: int, paid: Decimal, covered: Decimal) -> str:
-    return _("尾号 {number} 的发票附在不止一笔支出上。").format(number=number[-8:]) + _excess(
-        count, paid, covered
-    )
 
 
 class InvoiceShort(RedFlag):
@@ -348,17 +189,17 @@ class InvoiceOtherSeller(RedFlag):
         yield from self.unproved(books, reason, unsure)
         reason = _("附着发票的 {count} 笔、共 {amount} 元，账上看不出收款方，销售方没有比对")
         paid = sum((one.entry.amount for one in unnamed), Decimal(0))
-        yield from _unread(self, books, reason.format(count=len(unnamed), amount=money(paid)), unnamed)
+        yield from unread_note(self, books, reason.format(count=len(unnamed), amount=money(paid)), unnamed)
 
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:
     """Yield a note if the field ``name`` of some invoices was not read."""
     lacking = [one for one in books.once(invoiced) for i in one.invoices if not getattr(i, name)]
     reason = _("有 {count} 张发票没有读出{field}，没有比对")
-    return _unread(rule, books, reason.format(count=len(lacking), field=_(FIELDS[name])), lacking)
+    return unread_note(rule, books, reason.format(count=len(lacking), field=_(FIELDS[name])), lacking)
 
 
-def _unread(rule: RedFlag, books: Books, reason: str, uses: Sequence[Invoiced]) -> Iterator[NotCompared]:
+def unread_note(rule: RedFlag, books: Books, reason: str, uses: Sequence[Invoiced]) -> Iterator[NotCompared]:
     """Yield a note with the rows but no money: it shows no trace, and must not outrank those that do."""
     return rule.unproved(books, reason + _("。"), [(one.entry.row, None) for one in dict.fromkeys(uses)])
 
@@ -453,16 +294,19 @@ class InvoiceInDoubt(RedFlag):
     kind = N_("虚列支出")
     title = N_("一张发票几处写的不一样")
     question = N_("这张发票改动过吗？")
-    rule = N_("同一张发票的二维码、票面文字、大写金额和 XML，写的号码、日期、金额或名称不一样。")
+    rule = N_(
+        "同一张发票的二维码、票面文字、大写金额和 XML，写的号码、日期、金额或名称不一样。"
+        "本村几笔支出所附的同一个号码的几份之间不一样的，也算。"
+    )
     why = N_("改了票面的发票，二维码里往往还是原来的数。")
     innocent = N_("票面的版式少见，程序读错了。")
-    look_at = _GENUINE
+    look_at = GENUINE
     needs = (LEDGER,)
     reads_parties = False
     names_persons = True
 
     def find(self, books: Books) -> Iterator[Flag]:
-        """Yield a flag for each payment with such an invoice."""
+        """Yield a flag for each payment with such an invoice, and for each number whose copies differ."""
         for one in books.once(invoiced):
             if invoice := next((invoice for invoice in one.invoices if invoice.doubts), None):
                 message = _("尾号 {number} 的发票，几处写的{fields}不一样。")
@@ -470,4 +314,17 @@ class InvoiceInDoubt(RedFlag):
                     [one.entry.row],
                     one.entry.amount,
                     message.format(number=invoice.short_number, fields=invoice.doubted),
+                )
+        copies: dict[str, dict[LedgerEntry, Invoice]] = {}
+        for one in books.once(invoiced):
+            for copy in (copy for copy in one.invoices if not copy.doubts):
+                copies.setdefault(copy.number, {})[one.entry] = copy
+        for number, own in copies.items():
+            if len(own) > 1 and (whole := joined(list(own.values()))).doubts:
+                message = _("尾号 {number} 的发票附在几笔支出上，各份写的{fields}不一样。")
+                yield self.flag(
+                    [entry.row for entry in reversed(own)],
+                    sum((_share(entry, [copy]) for entry, copy in own.items()), Decimal(0)),
+                    message.format(number=whole.short_number, fields=whole.doubted),
+                    subject=number,
                 )
