@@ -92,7 +92,7 @@ def test_names_are_added_to_a_month_on_record_but_replaced_only_on_request(root:
     assert put(root, other) == {"sheet-parties-differ", "sheet-parties-number"}
     assert "文具店" in stored(root)[0]
     assert "sheet-parties-replaced" in put(root, other, replaces=True)
-    assert stored(root) == ["002,2026-10-12,买打印纸,80.00,别的店,丁禾,丙平川"]
+    assert stored(root) == ["002,2026-10-12,买打印纸,80.00,别的店,丁禾,丙平川,文具店,,"]
 
 
 def test_without_the_private_folder_the_clerk_is_told_that_no_name_was_kept(root: Path) -> None:

@@ -23,17 +23,21 @@ def root(tmp_path):
     return tmp_path
 
 
-def put(root, *rows, more=""):
-    """Import rows of voucher, amount and the columns ``more``; return the codes of the findings."""
+def imported(root, rows, more):
+    """Import rows of voucher, amount and the columns ``more``."""
     head = [
         "青石村村集体2026年10月银行存款日记账",
         f"日期,摘要,类别,收入,凭证号,支出,{more}".rstrip(","),
         "2026-10-01,期初,期初,9000,," + "," * (bool(more) + more.count(",")),
     ]
     sheet = "\n".join([*head, *(f"2026-10-18,砍草用工,环境卫生,,{row}" for row in rows)]).encode()
-    report = import_tables(
+    return import_tables(
         [("账.csv", sheet)], load_config(root), ImportOptions(replaces=True), date(2026, 11, 8)
     )
+
+
+def put(root, *rows, more=""):
+    report = imported(root, rows, more)
     assert report.placed[0].is_sound, report.all_findings()
     return {found.finding.code for _file, found in report.all_findings()}
 
@@ -48,7 +52,7 @@ def stored(root):
     [
         (["记-1,450", "记-2,600"], ["002 450", "003 600"]),
         (["记-1,350", "记-2,600"], ["002 350 周一", "003 600 吴二"]),
-        (["记-1,450", "记-2,300"], ["003 450 吴二", "002 300 周一"]),
+        (["记-1,450", "记-2,300"], ["002 450", "003 300"]),
         (["记-1,450"], ["003 450 吴二"]),
         (["记-1,460"], ["002 460"]),
     ],
@@ -92,3 +96,37 @@ def test_the_clerk_is_told_of_names_that_stay_from_an_earlier_sheet(root, headin
     put(root, "记-1,300,周一,吴二", more="收款人,经办人")
 
     assert ("sheet-parties-stayed" in put(root, "记-1,300,周一,郑三", more=f"收款人,{heading}")) == is_told
+
+
+def test_equal_rows_keep_their_order_when_all_vouchers_move_up(root):
+    put(root, "记-1,300,周一", "记-2,300,吴二", more="收款人")
+    put(root, "记-1,70", "记-2,300", "记-3,300")
+
+    assert "002,2026-10-18,记-2," in (root / f"content/{MONTH}.csv").read_text()
+    assert {"002 300 周一", "003 300 吴二"} <= set(stored(root))
+
+
+def test_like_rows_without_vouchers_lose_their_names_when_they_change_places(root):
+    put(root, ",300,周一", ",450,吴二", more="收款人")
+
+    assert "sheet-parties-lost" in put(root, ",450", ",300")
+
+
+def test_replaced_names_stay_beside_their_row(root):
+    for name in ("周一", "吴二", "郑三"):
+        put(root, f"记-1,300,{name}", more="收款人")
+    put(root, "记-1,310")
+
+    assert (
+        (root / f"content_private/{MONTH}.parties.csv").read_text().endswith("310.00,郑三,,,周一；吴二,,\n")
+    )
+
+
+@pytest.mark.parametrize(
+    "heading", ["收款人/备注", "备注（收款人）", "备注/经手人", "领款人及说明", "备注（姓名）"]
+)
+def test_no_guess_publishes_a_column_that_names_persons_too(root, heading):
+    report = imported(root, ["记-1,300,谭德旺"], heading)
+
+    assert heading[:2] in str(report.all_findings())
+    assert "谭德旺" not in report.placed[0].target.content.decode()

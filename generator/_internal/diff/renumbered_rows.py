@@ -49,9 +49,9 @@ def edited_in_place(
     label: Sequence[int],
     said: Sequence[int],
 ) -> dict[int, int]:
-    """Pair the rows of one ``matter`` that all kept their ``label``, unless most say what another ``said``.
+    """Pair the rows of one ``matter`` that all kept their ``label``, unless what they ``said`` has shifted.
 
-    A corrected amount may by chance be what a like row had; that row has not moved.
+    A corrected amount may by chance be what a like row had, and two may have been exchanged.
     """
     groups: dict[Row, tuple[list[int], list[int]]] = {}
     for side, rows in enumerate((old, new)):
@@ -61,7 +61,11 @@ def edited_in_place(
     for before, after in groups.values():
         labels, known = [_cells(old[at], label) for at in before], {_cells(old[at], said) for at in before}
         moved = sum(_cells(new[at], said) in known for at in after)
-        if 0 < 2 * moved <= len(after) and labels == [_cells(new[at], label) for at in after]:
+        if (
+            moved
+            and (2 * moved <= len(after) or moved == len(after))
+            and labels == [_cells(new[at], label) for at in after]
+        ):
             pairs.update(zip(after, before, strict=True))
     return pairs
 

@@ -235,7 +235,9 @@ class GoneFlag(NamedTuple):
                 "答复和经过仍然保留"
             ).format(id=self.id, state=_("已了结") if self.is_closed else _("还没有了结"))
         if self.is_closed:
-            return _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
+            said = _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
+            since = _("。了结的时候它还在，此后记录的变动不在那次了结以内")
+            return said if self.steps[-1].digest in ("", _GONE) else said + since
         return _(
             "疑点 {id} 现在不再出现，还没有了结："
             "可能是那几行或所附的收款人改了、删了，后来有了退款、补记的账、会议或更新的表{mistyped}。"

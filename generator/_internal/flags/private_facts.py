@@ -11,6 +11,7 @@ from generator._internal.checks.books.parties import party_files
 from generator._internal.checks.books.village_books import Books
 from generator._internal.config.county_config import mask_digits
 from generator._internal.flags.evidence.attached_invoices import read_invoices
+from generator._internal.flags.officers.changed_parties import PartyChanged
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.model.flag import Flag, FlaggedRow, short_digest
 from generator._internal.model.resource import Resource
@@ -36,6 +37,8 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
     fitted = books.once(party_files).get(resource.path)
     parties = fitted.by_row.get(index, ()) if fitted else ()
     yield from parties if any(parties) else ()
+    if red_flag.name == PartyChanged.name and fitted:
+        yield from fitted.former.get(index, ())
     for receipt in row.receipts:
         for one in books.once(read_invoices).get(receipt, ()):
             amounts = (f"{amount or 0:.2f}" for amount in (one.total, one.net))

@@ -17,6 +17,7 @@ from generator._internal.flags.lists.listed_twice import ListedTwice
 from generator._internal.flags.lists.short_rates import RateBelowStandard
 from generator._internal.flags.lists.votes import VotesOutOfSight
 from generator._internal.flags.meetings import undecided
+from generator._internal.flags.officers.changed_parties import PartyChanged
 from generator._internal.flags.officers.extra_months import ExtraMonthsPaid
 from generator._internal.flags.officers.head_count import MoreOfficersPaid
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
@@ -100,6 +101,7 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     # Officers.
     OfficerDebtor,
     HandlerApproves,
+    PartyChanged,
     MoreOfficersPaid,
     ExtraMonthsPaid,
     OfficerBuilder,

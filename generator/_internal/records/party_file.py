@@ -24,6 +24,8 @@ from generator._internal.records.source_file import PARTIES_SUFFIX
 from generator._internal.system.lazy_regex import lazy_regex
 
 HEADER = ("序号", "日期", "摘要", "金额", "对方", "经办人", "审批人")
+# The names that later sheets replaced; a file has these columns only if there are any.
+_FORMER = ("原对方", "原经办人", "原审批人")
 # A heading names one of ``Parties`` by its place, or the other party of only one side.
 PAYEE, PAYER = 3, 4
 PLACES = (0, 1, 2, 0, 0)
@@ -36,7 +38,7 @@ _BOTH_SIDES = lazy_regex(
 _HEADINGS = tuple(
     (party, lazy_regex(f"(?:{words}){_SIGNED}"))
     for party, words in (
-        (PAYEE, f"收款{_WHO}|收款(?=签)"),
+        (PAYEE, f"收款{_WHO}|收款(?=签)|(?:支付|付款)对象"),
         (PAYEE, f"(?:领款|领取|借款){_WHO}|领款(?=签)"),
         (0, "对方(?:单位|户名|账户名)?(?:[或/、及]?个人)?|往来单位|供应商|供货(?:商|方|单位)|交易对[手方]"),
         (PAYER, "(?:付款|交款|缴款)(?:人|单位|方)"),
@@ -55,6 +57,9 @@ class Parties(NamedTuple):
     approver: str = ""
 
 
+NOBODY = Parties()
+
+
 class EntryKey(NamedTuple):
     """What a line repeats of its row; ``amount`` is the income or the expense."""
 
@@ -71,6 +76,7 @@ class PartyLine:
     key: EntryKey
     parties: Parties
     line: int = 0
+    former: Parties = NOBODY
 
     @property
     def unread(self) -> str:
@@ -118,6 +124,7 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
     kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
     columns += [[at for (_rank, party), at in named if party in own] for own in kinds]
+    columns += [[headings.index(name)] if name in headings else [] for name in _FORMER]
     body = enumerate(rows[top + 1 :], start=top + 2)
     return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
 
@@ -130,7 +137,7 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
     texts = [[cells[at].strip() for at in places if at < len(cells)] for places in columns]
     number, written, summary, money = map("".join, texts[:4])
     payee, handler, approver, payer = (
-        joined_names(at, map(party_name, own)) for at, own in zip(PLACES[:4], texts[4:], strict=True)
+        joined_names(at, map(party_name, own)) for at, own in zip(PLACES[:4], texts[4:8], strict=True)
     )
     try:
         day = read_stored_day(written, year)
@@ -138,12 +145,22 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
         day = None
     amount = read_amount(money)
     key = EntryKey(number, day, summary, amount.number if amount else None)
-    return PartyLine(key, Parties(payee or payer, handler, approver), line)
+    former = Parties(
+        *("；".join(filter(None, map(party_name, "".join(own).split("；")))) for own in texts[8:])
+    )
+    return PartyLine(key, Parties(payee or payer, handler, approver), line, former)
 
 
 def party_content(lines: Iterable[PartyLine]) -> bytes:
     """Return the bytes of a file of parties."""
-    return format_csv([HEADER, *((*line.key, *line.parties) for line in lines)]).encode()
+    rows = [(*line.key, *line.parties, *line.former) for line in lines]
+    header = (*HEADER, *_FORMER) if any(any(row[len(HEADER) :]) for row in rows) else HEADER
+    return format_csv([header, *(row[: len(header)] for row in rows)]).encode()
+
+
+def former_lines(lines: Sequence[PartyLine]) -> list[PartyLine]:
+    """Return ``lines`` with the replaced names as their parties; none if no name was replaced."""
+    return [PartyLine(x.key, x.former, x.line) for x in lines] if any(any(x.former) for x in lines) else []
 
 
 def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine]) -> bytes:

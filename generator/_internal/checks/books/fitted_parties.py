@@ -6,7 +6,13 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from generator._internal.model.resource import Package
-from generator._internal.records.party_file import Parties, entry_keys, fit_lines, read_party_lines
+from generator._internal.records.party_file import (
+    Parties,
+    entry_keys,
+    fit_lines,
+    former_lines,
+    read_party_lines,
+)
 
 
 class FittedParties(NamedTuple):
@@ -14,6 +20,7 @@ class FittedParties(NamedTuple):
 
     ``unfit`` are the lines that fit no row, and are not used; None if the file cannot be read.
     ``unread`` has, by line, the column of a day or an amount that cannot be read.
+    ``former`` has, by row, the names that were replaced.
     """
 
     path: str
@@ -21,6 +28,7 @@ class FittedParties(NamedTuple):
     by_row: Mapping[int, Parties]
     unfit: list[int] | None
     unread: Mapping[int, str]
+    former: Mapping[int, Parties]
 
 
 def fitted_parties(package: Package) -> Iterator[FittedParties]:
@@ -30,8 +38,14 @@ def fitted_parties(package: Package) -> Iterator[FittedParties]:
         ledger = ledgers.get((file.item, file.stem))
         if ledger is None or not ledger.is_held_back:
             lines = read_party_lines(file.content, ledger.period.start.year if ledger else 1)
-            by_row, unfit = fit_lines(lines or (), entry_keys(ledger.table) if ledger else ())
+            keys, replaced = entry_keys(ledger.table) if ledger else (), former_lines(lines or ())
+            by_row, unfit = fit_lines(lines or (), keys)
             unread = {one.line: one.unread for one in lines or () if one.unread}
             yield FittedParties(
-                file.path, ledger.path if ledger else "", by_row, None if lines is None else unfit, unread
+                file.path,
+                ledger.path if ledger else "",
+                by_row,
+                None if lines is None else unfit,
+                unread,
+                fit_lines(replaced, keys)[0] if replaced else {},
             )

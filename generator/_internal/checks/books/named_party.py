@@ -81,6 +81,10 @@ _HEAD_OFFICES = tuple(
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
+_AROUND_PERSON = lazy_regex(
+    r"\W|等\w{0,5}|村?副?(?:主任|书记|支书|会计|出纳|组长)|同意|代[签领]|第?[\d一二三四五六七八九十]+[组社]"
+    r"|老板娘?|师傅|村民|保洁员|施工队|户\b"
+)
 _FOR_MANY = lazy_regex("工资|补贴|补助|分红|误工|慰问|报酬")
 _LONGEST_BARE_NAME = 3
 
@@ -132,9 +136,11 @@ def payees_named(payee: str) -> tuple[str, ...]:
 @lru_cache(maxsize=8_192)
 def persons_named(cell: str) -> tuple[str, ...]:
     """Return what in a private cell may be a person's name, and is no firm, post or kind of people."""
-    words = re.split(r"\W|等.{0,5}$|村?副?(?:主任|书记|支书|会计|出纳|组长)|同意|代[签领]", plain(cell))
+    words = _AROUND_PERSON.split(f"{plain(cell)},{cell}")
     short = (x for x in words if 1 < len(x) <= _LONGEST_BARE_NAME + 1 and not _NO_NAME.search(x))
-    return tuple(x for x in short if not _WITHOUT_FORM.fullmatch(x) and _may_be_person(x))
+    longer = " ".join(x for x in words if len(x) > _LONGEST_BARE_NAME and not has_legal_form(x))
+    within = re.findall(rf"(?=([{SURNAMES}]\w\w))", longer)
+    return tuple(x for x in (*short, *within) if not _WITHOUT_FORM.fullmatch(x) and _may_be_person(x))
 
 
 def _may_be_person(word: str) -> bool:

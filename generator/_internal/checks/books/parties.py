@@ -19,11 +19,10 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.model.village import Township
-from generator._internal.records.party_file import Parties
+from generator._internal.records.party_file import NOBODY, Parties
 from generator._internal.records.village_file import read_township
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NOBODY = Parties()
 _HANDLES, _APPROVES = "经[手办]", "(?:审批|批准|签批)"
 # 经手人：甲青松, 经手人、审批人：甲青松, or 甲青松经办.
 _HANDLER, _APPROVER = (
@@ -55,7 +54,7 @@ def party_files(books: Books) -> dict[str, FittedParties]:
 def parties_of(books: Books, entry: LedgerEntry) -> Parties:
     """Return who is named beside ``entry``. These are personal values: no message may print them."""
     fitted = books.once(party_files).get(entry.row.resource.path) if books.package.parties else None
-    return fitted.by_row.get(entry.row.index, _NOBODY) if fitted else _NOBODY
+    return fitted.by_row.get(entry.row.index, NOBODY) if fitted else NOBODY
 
 
 def signers_of(books: Books, entry: LedgerEntry) -> tuple[str, str]:

@@ -105,7 +105,12 @@ def reject_party_names(
     stored = (path.read_bytes() for folder in folders for path in folder.glob(f"*{PARTIES_SUFFIX}"))
     lines = (line for content in (*stored, *handed_in) for line in read_party_lines(content or b"", 1) or ())
     said = plain(text)
-    if any(name in said for line in lines for cell in line.parties for name in persons_named(cell)):
+    if any(
+        name in said
+        for line in lines
+        for cell in (*line.parties, *line.former)
+        for name in persons_named(cell)
+    ):
         raise GitRefusedError(
             _("原因里有收款人、经办人或审批人的姓名。原因会一直公开，请不要写是谁，例如改成「经办人写错」。")
         )

@@ -209,7 +209,7 @@ class HandlerApproves(RedFlag):
             handler, approver = signers_of(books, entry)
             if not (handler and approver) or (entry.row.resource.path, entry.row.index) in settled:
                 continue
-            handlers, approvers = (_persons(books, cell, entry.day) for cell in (handler, approver))
+            handlers, approvers = (persons_in(books, cell, entry.day) for cell in (handler, approver))
             if len(approvers) == 1 and approvers <= handlers:
                 found.setdefault((entry.day.year, min(approvers)), []).append(entry)
             elif _DITTO.search(handler) or not _has_second(books, handlers, approvers, approver):
@@ -240,7 +240,7 @@ def _officers_names(books: Books) -> set[str]:
     return {party_of(officer.name) for officer in officers_of(books)}
 
 
-def _persons(books: Books, cell: str, day: date) -> set[str]:
+def persons_in(books: Books, cell: str, day: date) -> set[str]:
     """Return the names in a cell, without titles."""
     return {_person(books, name, day) for name in map(party_of, _BETWEEN.split(cell)) if name}
 

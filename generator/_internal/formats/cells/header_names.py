@@ -29,6 +29,9 @@ _UNPUBLISHED_HEADING = lazy_regex(
     r"|(?:对方|总账|明细|会计|一级|二级)?科目(?:编码|名称|代码|编号)?|对方(?:户名|名称|单位|账户名)|账页|页码|页数|核对|√|借贷方?向?|借或贷|方向"
     r"|是否(?:已)?(?:公开|审核|入账|核对|到账)|(?:发放|打款|到账)(?:状态|情况|方式)|录入时间|创建时间|更新时间"
 )
+_PARTY = lazy_regex(
+    "(?:[收领付交缴借]款|报[销账]|领取)(?:人|单位|方(?![式法向]))|对方|经[办手]|(?:审批|批准|签批)人|姓名"
+)
 _OTHER_PERIOD_OR_PLAN = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
 # What may appear in brackets without changing what a column means; (上年) would.
 _NEUTRAL = lazy_regex(
@@ -231,7 +234,7 @@ class Vocabulary:
         stripped, notes = without_brackets(whole)
         known_field = self._names.get(stripped)
         # 收入（借方）: what appears in the brackets is another name of the same column.
-        if not all(
+        if (notes and self.names_party(label)) or not all(
             _NEUTRAL.fullmatch(note) or (known_field and self._names.get(note) is known_field)
             for note in notes
         ):
@@ -249,9 +252,13 @@ class Vocabulary:
         name = self.schema.name_of(role) if role else None
         return self.schema.field_named(name) if name else None
 
+    def names_party(self, label: str) -> bool:
+        """Return whether a ledger's heading speaks of persons too, so that no guess may publish it."""
+        return bool(self.sides and _PARTY.search(normalise_label(label)))
+
     def likely(self, label: str, free: Collection[str]) -> Field | None:
         """Return the unmatched (``free``) column whose name is in a longer heading: 资源名称 is 名称."""
-        if _OTHER_PERIOD_OR_PLAN.search(normalise_label(label)):
+        if _OTHER_PERIOD_OR_PLAN.search(normalise_label(label)) or self.names_party(label):
             return None
         words = without_brackets(label)[0]
         # 月租金 is no 年租金; 本年租金 is.

@@ -112,10 +112,12 @@ def _like_entries(
                 [(*row, "\n".join(own.get(at, ())[:width]).strip() or nobody) for at, row in enumerate(rows)]
                 for rows, own, nobody in zip((old, new), names, ("", " "), strict=True)
             )
+            _pair_renumbered(before, after, [*said, len(fields)], pairs)
             _pair_equal(before, after, [*columns, len(fields)], pairs)
 
     pair_named(every)
     pair_named(said)
+    _pair_renumbered(old, new, said, pairs)
     _pair_equal(old, new, every, pairs)
     pair_named(matter, (1,))
     left = (
@@ -123,6 +125,19 @@ def _like_entries(
         for rows, taken in ((old, set(pairs.values())), (new, set(pairs)))
     )
     return pairs | edited_in_place(next(left), next(left), matter, voucher, said)
+
+
+def _pair_renumbered(
+    old: Sequence[Cells], new: Sequence[Cells], said: Sequence[int], pairs: dict[int, int]
+) -> None:
+    """Pair in their order equal rows of which there are as many as before, under other vouchers."""
+    groups: dict[Cells, tuple[list[int], list[int]]] = {}
+    for side, (rows, taken) in enumerate(((old, set(pairs.values())), (new, set(pairs)))):
+        for index in (at for at in range(len(rows)) if at not in taken):
+            groups.setdefault(tuple(rows[index][at] for at in said), ([], []))[side].append(index)
+    for before, after in groups.values():
+        if 1 < len(before) == len(after) and {old[at] for at in before} != {new[at] for at in after}:
+            pairs.update(zip(after, before, strict=True))
 
 
 def _numbers(

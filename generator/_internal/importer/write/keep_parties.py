@@ -19,11 +19,13 @@ from generator._internal.privacy.detectors.detect_personal_data import detect, d
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.party_file import (
     HEADER,
+    NOBODY,
     EntryKey,
     Parties,
     PartyLine,
     entry_keys,
     fit_lines,
+    former_lines,
     parties_path,
     party_content,
     read_party_lines,
@@ -42,7 +44,7 @@ def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Nam
         return {}, {}
     lines = read_party_lines(path.read_bytes(), draft.period.start.year) or ()
     old = fit_lines(lines, entry_keys(read_csv(stored, "", TableReader(draft.item.schema))[0]))[0]
-    places = range(len(Parties()))
+    places = range(len(NOBODY))
     return (
         {index: Parties(*(one[at] if at in columns else "" for at in places)) for index, one in old.items()},
         {
@@ -80,24 +82,25 @@ def keep_parties(
     lines = read_party_lines(path.read_bytes(), year) if path.is_file() else []
     keys = entry_keys(read_csv(table.target.content, "", TableReader(draft.item.schema))[0])
     stored = (r.table for r in read_package(draft.village).of_item(draft.item.name) if r.stem == draft.stem)
-    carried, lost = _carried(lines or [], [key for old in stored for key in entry_keys(old)], keys)
+    old_keys = [key for old in stored for key in entry_keys(old)]
+    columns = {place for record in draft.records for place in record.parties}
+    carried, lost = _carried(lines or [], old_keys, keys, has_payees=0 in columns)
     named, personal = {}, 0
     for index, record in enumerate(draft.records):
         given = {place: _without_numbers(name) for place, name in record.parties.items()}
         personal += given != record.parties
-        parties = Parties(*(given.get(at, old) for at, old in enumerate(carried.get(index, Parties()))))
+        parties = Parties(*(given.get(at, old) for at, old in enumerate(carried.get(index, NOBODY))))
         if keys[index].amount and any(parties):
             named[index] = parties
     if personal:
         say("sheet-parties-number", count=personal)
-    columns = {place for record in draft.records for place in record.parties}
     stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
     if columns and stayed:
         say("sheet-parties-stayed", columns="、".join(HEADER[4 + at] for at in sorted(stayed)))
     if (named, []) == fit_lines(lines or [], keys):
         return
     overwrites = sum(
-        any(old not in ("", new) for old, new in zip(before, named.get(index, Parties()), strict=True))
+        any(old not in ("", new) for old, new in zip(before, named.get(index, NOBODY), strict=True))
         for index, before in carried.items()
     )
     if not replaces and (overwrites or lost or lines is None):
@@ -110,19 +113,25 @@ def keep_parties(
         say("sheet-parties-lost", count=count)
     if named:
         say("sheet-parties-kept", is_routine=True, count=len(named))
+    former = _carried(former_lines(lines or []), old_keys, keys, has_payees=0 in columns)[0]
     # Rows without names get a line too: it shows when equal rows have moved.
-    content = party_content(_line(key, named.get(at, Parties())) for at, key in enumerate(keys) if key.amount)
+    content = party_content(
+        _line(key, *(one.get(at, NOBODY) for one in (named, carried, former)))
+        for at, key in enumerate(keys)
+        if key.amount
+    )
     state = ImportState.DIFFERENT if path.is_file() else ImportState.NEW
     table.parties = TargetFile(path, shown, content, state)
 
 
 def _carried(
-    lines: Sequence[PartyLine], old: Sequence[EntryKey], new: Sequence[EntryKey]
+    lines: Sequence[PartyLine], old: Sequence[EntryKey], new: Sequence[EntryKey], *, has_payees: bool
 ) -> tuple[dict[int, Parties], list[Parties]]:
     """Return the stored parties by index of the new row, and those whose row is gone or in doubt.
 
     A row keeps its number through an import, and is the same while two of day, summary and amount are.
     A changed one is in doubt if another has what it had, or like rows came, went or changed places.
+    Unless the sheet ``has_payees``, like rows that changed places may have exchanged their amounts.
     """
     fitted, unfit = fit_lines(lines, old)
     rest = [line for line in lines if line.line in unfit]
@@ -132,11 +141,14 @@ def _carried(
     before, after = (Counter(key[1:] for key in keys) for keys in (old, new))
     was, now = _numbers_by_matter(old), _numbers_by_matter(new)
     unsettled = {matter for matter, numbers in now.items() if was.get(matter, numbers) != numbers}
+    places = {key.number: index for index, key in enumerate(old)}
+    orders = ((matter, [places[x] for x in now[matter] if x in places]) for matter in unsettled)
+    shuffled = set() if has_payees else {matter for matter, order in orders if order != sorted(order)}
     for index, parties in fitted.items():
         told, at = old[index][1:], numbered.get(old[index].number)
         tells = told if at is None else new[at][1:]
         if tells == told:
-            is_certain = before[told] == after[told]
+            is_certain = before[told] == after[told] and told[:2] not in shuffled
         else:
             is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
             is_certain &= told[2] == tells[2] or told[:2] not in unsettled
@@ -161,7 +173,15 @@ def _without_numbers(name: str) -> str:
     return "" if detect(bare) else bare
 
 
-def _line(key: EntryKey, parties: Parties) -> PartyLine:
+def _line(key: EntryKey, parties: Parties, last: Parties, earlier: Parties) -> PartyLine:
     """Return a row's line, without its summary if that would tell of a person's illness or welfare."""
-    is_telling = detect_row([(HEADER[2], key.summary), *zip(HEADER[4:], parties, strict=True)])
-    return PartyLine(key._replace(summary="") if is_telling else key, parties)
+    former = Parties(*map(_replaced, parties, last, earlier))
+    is_telling = detect_row(
+        [(HEADER[2], key.summary), *zip(HEADER[4:] * 2, (*parties, *former), strict=True)]
+    )
+    return PartyLine(key._replace(summary="") if is_telling else key, parties, former=former)
+
+
+def _replaced(name: str, last: str, earlier: str) -> str:
+    names = (*earlier.split("；"), "" if last == name else last)
+    return "；".join(dict.fromkeys(filter(None, names)))

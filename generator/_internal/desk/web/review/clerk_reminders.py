@@ -17,6 +17,7 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import WORDING, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import Table
+from generator._internal.records.party_file import HEADER as PARTY_HEADER
 
 _OMITTED, _AND = "…", "、"
 _LISTED = 30
@@ -49,7 +50,7 @@ def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[t
         index = indexes.get((file, found.sheet, re.sub("^[A-Z]+", "", found.cell)))
         is_of_row = index is not None and not found.is_read_back
         cells = records[index].cells if index is not None and is_of_row else {}
-        text = without_contents(found.finding, columns, cells)
+        text = without_contents(found.finding, (*columns, *PARTY_HEADER), cells)
         if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
             text = _("{row}：{request}").format(row=place, request=text)
         rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
