@@ -186,3 +186,39 @@ def test_a_payment_that_was_booked_long_after_the_bank_made_it_is_named(tmp_path
     moves = [("2026-01-02", -4873, "水泥款@宏达公司"), ("2026-02-28", -31, "电费@")]
 
     assert noted(looked_at(tmp_path, entries, moves)[1], "only-at-bank") == [4873]
+
+
+@pytest.mark.parametrize("memo", ["跨行汇出 取现", "手机银行 现金", "超级网银 提现", "ATM转账", "提现"])
+def test_a_word_for_cash_does_not_hide_whom_the_bank_paid(tmp_path, memo):
+    flags, notes = looked_at(
+        tmp_path, ["2026-01-05,提现备用,其他支出,,330"], [("2026-01-05", -330, f"{memo}@{OFFICER}")]
+    )
+
+    assert (list(flags), noted(notes, "only-at-bank")) == (
+        ([], [330]) if memo == "提现" else (["only-at-bank"], [])
+    )
+    assert "现金支取" not in repr(flags)
+
+
+def test_fees_may_be_booked_for_any_run_of_months_and_the_last_may_wait(tmp_path):
+    moves = [(f"2026-0{month}-25", -3, "短信服务费@") for month in range(1, 8)]
+    entries = ["2026-02-27,银行短信费,办公费,,6", "2026-05-27,银行短信费,办公费,,9"]
+    flags, notes = looked_at(tmp_path, entries, moves, end="2026-07")
+
+    assert not flags and noted(notes, "only-at-bank") == [3, 3]
+
+
+def test_a_flag_keeps_its_id_when_the_bank_gives_another_party(tmp_path):
+    first, second = (
+        looked_at(tmp_path / name, [], [("2026-01-05", -4101, f"转账@{name}")])[0]["only-at-bank"]
+        for name in ("孙丽", "周大海")
+    )
+
+    assert first.id == second.id and first.digest != second.digest
+
+
+@pytest.mark.parametrize(("party", "is_asked"), [("张丽", False), ("孙丽", True)])
+def test_a_payee_may_be_called_by_surname_and_post(tmp_path, party, is_asked):
+    moves = [("2026-01-05", -268, f"转账@{party}")]
+
+    assert bool(looked_at(tmp_path, ["2026-01-05,车费,办公费,,268"], moves, payee="张会计")[0]) == is_asked

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import lru_cache
 
-from generator._internal.bank.lines import Line, LineKind, says_cash
+from generator._internal.bank.lines import TRANSFER, Line, LineKind, says_cash
 from generator._internal.checks.books.named_party import (
     firms_named,
     is_another,
@@ -26,7 +26,7 @@ from generator._internal.messages import N_
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
-_TRANSFER = lazy_regex("转账|内部|划转")
+_MOVED = lazy_regex("转账|内部|划转")
 _DRAWN = lazy_regex("提现|取现|[提取]取?现金|备用金")
 _FETCHED = lazy_regex("提现|取现|[提取领]取?(?:现金|备用金)")
 _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
@@ -103,7 +103,8 @@ def is_shown(match: Sequence[Line]) -> bool:
     if not paid:
         return all(row.kind in CHARGES for row in book)
     return all(
-        (_is_kept(row) and _stays(line)) or any(is_same(name, line.party) for name in _names(row))
+        (_is_kept(row) and _stays(line) and not line.outsider)
+        or any(is_same(name, line.party) for name in _names(row))
         for row in book
         for line in paid
     )
@@ -119,7 +120,7 @@ def _names(row: Line) -> Sequence[str]:
 
 
 def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
-    is_moved = bool(_TRANSFER.search(_category(row))) and not (firms_named(row.text) or row.sellers)
+    is_moved = bool(_MOVED.search(_category(row))) and not (firms_named(row.text) or row.sellers)
     if any(map(_is_withdrawal, bank)) and not is_moved and not _FETCHED.search(row.text):
         return N_("银行是取现金，看不出钱给了谁")
     if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, _names(row)))):
@@ -186,7 +187,7 @@ def _stays(line: Line) -> bool:
 
 
 def _is_cash(line: Line) -> bool:
-    return says_cash(line.more) or (says_cash(line.text) and not _TRANSFER.search(line.text))
+    return says_cash(line.more) or (says_cash(line.text) and not TRANSFER.search(line.text))
 
 
 def _category(line: Line) -> str:
@@ -196,7 +197,7 @@ def _category(line: Line) -> str:
 def _is_withdrawal(line: Line) -> bool:
     # Some banks call every transfer 转账支取.
     if line.kind is LineKind.CASH:
-        return not _TRANSFER.search(line.text) or _is_cash(line)
+        return not TRANSFER.search(line.text) or _is_cash(line)
     return (
         line.kind is LineKind.REVERSAL
         and line.amount < 0
@@ -206,7 +207,7 @@ def _is_withdrawal(line: Line) -> bool:
 
 
 def _is_to_cash(row: Line) -> bool:
-    if _TRANSFER.search(_category(row)):
+    if _MOVED.search(_category(row)):
         return True
     is_to_firm = any(is_firm(name) and not is_go_between(name) for name in _names(row))
     return row.kind in (LineKind.CASH, LineKind.REVERSAL) and (
@@ -221,7 +222,7 @@ def _is_kept(row: Line) -> bool:
 
 @lru_cache(maxsize=8_192)
 def _says_kept(text: str, category: str, is_payment: bool) -> bool:
-    return bool((_DRAWN if is_payment else _PAID_IN).search(text) or _TRANSFER.search(category))
+    return bool((_DRAWN if is_payment else _PAID_IN).search(text) or _MOVED.search(category))
 
 
 def _is_paid_out(line: Line) -> bool:

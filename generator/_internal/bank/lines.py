@@ -23,6 +23,9 @@ _CASH = (
     r"|(?<![a-z])(?:cash|cwd)|(?<![^|])现(?![^|])"
 )
 _SAYS_CASH = lazy_regex(_CASH)
+TRANSFER = lazy_regex(
+    "转[账帐]|(?<!现金)转出|内部|划转|汇[出入款兑]|电汇|网银|(?:手机|网上|电话)银行|[大小]额支付"
+)
 
 
 class Override(StrEnum):
@@ -89,6 +92,12 @@ class Line:
     more: str = ""
     sellers: tuple[str, ...] = ()
     is_listed: bool = False
+
+    @property
+    def shown_kind(self) -> LineKind:
+        """Return its kind as people are told it: a cash withdrawal only if it cannot be a transfer."""
+        is_cash = says_cash(self.more) or not (TRANSFER.search(self.text) or self.outsider)
+        return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
 
 
 def says_cash(text: str) -> bool:

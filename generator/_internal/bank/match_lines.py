@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
-from itertools import chain, combinations
+from itertools import accumulate, chain, combinations
 
 from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS
 from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
@@ -204,22 +204,41 @@ def _reversed(lines: Sequence[Line], later: Sequence[Line], days: int) -> list[P
 
 
 def _charges(bank: Iterable[Line], book: Iterable[Line]) -> list[Pair]:
-    """Return the bank's fees or interest with the row that books them: singly, or by month up to year."""
+    """Return the bank's fees or interest with the row that books them: of a month, one, or a run."""
 
     def key(line: Line) -> Hashable:
         return line.amount, line.kind
 
-    pairs: list[Pair] = []
-    for months in (1, 0, 3, 6, 12):
+    def left(side: Iterable[Line]) -> list[Line]:
         taken = {line for whole, row in pairs for line in (whole, *whole.parts, row)}
-        lines, rows = ([x for x in side if x.kind in CHARGES and x not in taken] for side in (bank, book))
-        pairs += pairs_by(_sums_over(lines, months) if months else lines, rows, key, FAR_DAYS)
+        return [line for line in side if line.kind in CHARGES and line not in taken]
+
+    pairs: list[Pair] = []
+    months = grouped(left(bank), lambda x: (_month(x), x.kind)).values()
+    pairs += pairs_by(map(_as_one, months), left(book), key, FAR_DAYS)
+    pairs += pairs_by(left(bank), left(book), key, FAR_DAYS)
+    lines = left(bank)
+    for row in left(book)[: _FEW**2]:
+        if run := _run_of(
+            [x for x in lines if x.kind is row.kind and 0 <= _month(row) - _month(x) <= 12], row
+        ):
+            pairs.append((_as_one(run), row))
+            lines = left(lines)
     return pairs
 
 
-def _sums_over(lines: Sequence[Line], months: int) -> list[Line]:
-    periods = grouped(lines, lambda x: ((_month(x) - 1) // months, x.kind)).values()
-    return [Line(x[-1].day, total(x), kind=x[0].kind, parts=tuple(x)) for x in periods]
+def _as_one(lines: Sequence[Line]) -> Line:
+    return Line(lines[-1].day, total(list(lines)), kind=lines[0].kind, parts=tuple(lines))
+
+
+def _run_of(lines: Sequence[Line], row: Line) -> Sequence[Line]:
+    """Return the oldest successive ``lines`` that add up to ``row`` and end shortly before it."""
+    starts = {ZERO: 0}
+    for end, so_far in enumerate(accumulate(line.amount for line in lines), 1):
+        if so_far - row.amount in starts and days_apart(lines[end - 1], row) <= FAR_DAYS:
+            return lines[starts[so_far - row.amount] : end]
+        starts[so_far] = end
+    return ()
 
 
 def _making(amounts: Sequence[Decimal], wanted: Decimal) -> Sequence[int] | None:

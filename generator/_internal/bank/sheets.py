@@ -130,7 +130,7 @@ def _match(match: Sequence[Line]) -> str:
     def what(line: Line) -> str:
         if line.row:
             return _what(line)
-        hidden = _("单位或商户，户名不显示") if is_firm(line.party) else _("个人，户名不显示")
+        hidden = _("单位或商户，户名不显示") if is_firm(line.party) else _("可能是个人，户名不显示")
         party = "" if _ORGANISATION.fullmatch(line.party) else hidden if line.party else _("没有给出对方")
         return _("对账单：{what}").format(what=f"{_what(line)} {party}".strip())
 
@@ -204,7 +204,7 @@ def _what(line: Line) -> str:
         return _("账上序号 {serial}：{summary}").format(serial=serial, summary=masked_text(line.text))
     if line.row is not None:
         return _("账上第 {line} 行：{summary}").format(line=line.line, summary=masked_text(line.text))
-    kind = _(line.kind.value) if line.kind is not LineKind.PLAIN else ""
+    kind = _(line.shown_kind.value) if line.shown_kind else ""
     kind = _("冲正或退回") if line.kind is LineKind.REVERSAL else kind
     return " ".join(filter(None, (kind, line.party if _ORGANISATION.fullmatch(line.party) else "")))
 

@@ -28,7 +28,8 @@ from generator._internal.model.flag import Flag, NotCompared, in_file_order
 
 # In 元, where the county sets no ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)
-_MOST_NAMED = 8
+# A flag lists its rows beside its message; a note has only its sentence.
+_MOST_NAMED, MOST_NOTED = 8, 40
 # A rule whose text has one of these looks for words.
 _ON_WORDS = ("摘要", "字面", "写着", "写明")
 # These say when something should happen, not that it did.
@@ -202,10 +203,10 @@ class RedFlag(ABC):
         self, books: Books, reason: str, rows: Sequence[tuple[Row, Decimal | None]]
     ) -> Iterator[NotCompared]:
         """Yield one note for the ``rows``, each with its money, that are let pass on words alone."""
-        if len(rows) > _MOST_NAMED:
+        if len(rows) > MOST_NOTED:
             rows = sorted(rows, key=lambda one: -(one[1] or 0))
         if rows:
-            where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows]))
+            where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows], MOST_NOTED))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
             yield NotCompared(self.name, books.village.slug, reason + where, total or None, names_rows=True)
 
@@ -295,10 +296,10 @@ def _earliest(rows: Sequence[Row]) -> Row:
     return min(entries, key=lambda row: (row.role("date"), row.role("lead")))
 
 
-def title_of_rows(rows: Sequence[Row]) -> str:
+def title_of_rows(rows: Sequence[Row], most: int = _MOST_NAMED) -> str:
     """Return how a message names the first of ``rows``, without their text, which may name a person."""
     tables: dict[str, dict[str, None]] = {}
-    for row in in_file_order(rows[:_MOST_NAMED], lambda row: (row.resource.path, row.line)):
+    for row in in_file_order(rows[:most], lambda row: (row.resource.path, row.line)):
         lines = tables.setdefault(row.resource.title, {})
         if not row.resource.item.is_document:
             lines[str(row.line)] = None
@@ -308,7 +309,7 @@ def title_of_rows(rows: Sequence[Row]) -> str:
         )
         for table, lines in tables.items()
     )
-    return _("{rows}等 {count} 处").format(rows=title, count=len(rows)) if len(rows) > _MOST_NAMED else title
+    return _("{rows}等 {count} 处").format(rows=title, count=len(rows)) if len(rows) > most else title
 
 
 def title_with_amount(row: Row, amount: Decimal | None) -> str:

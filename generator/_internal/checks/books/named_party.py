@@ -78,6 +78,7 @@ _HEAD_OFFICES = tuple(
         ("(?:财政[所办]|[农经][经管]站)$", "(?:政府|街道办事处)$"),
     )
 )
+_BY_POST = lazy_regex(r"\w(?:会计|出纳|主任|书记|支书|组长|师傅|老板)")
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
@@ -180,6 +181,8 @@ def _is_another(named: str, name: str) -> bool:
         return False
     if _UNREAD.search(name):
         return bool(party_of(name).isalpha()) and set(name).isdisjoint(named)
+    if _BY_POST.fullmatch(named) and name[0] == named[0] and not is_office(name):
+        return False
     if any(local.search(named) and head.search(name) for local, head in _HEAD_OFFICES):
         return False
     ours, theirs = _own_part(named), _own_part(name)

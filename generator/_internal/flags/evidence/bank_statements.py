@@ -11,7 +11,7 @@ from decimal import Decimal
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
-from generator._internal.bank.contradictions import contradiction
+from generator._internal.bank.contradictions import CHARGES, contradiction
 from generator._internal.bank.lines import BankError, Line, LineKind, Statement, size_of
 from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.pair_lines import grouped, nearest_equal
@@ -24,13 +24,14 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
-from generator._internal.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.flags.red_flag import MOST_NOTED, RedFlag, title_of_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
 _USUAL_DELAY = timedelta(days=15)
+_TWO_MONTHS = 62
 _WAGES = lazy_regex("工资|报酬|误工")
 
 
@@ -85,7 +86,7 @@ class _BankFlag(RedFlag):
         """Return a note with the money of ``matches``, and their rows or else the bank's days."""
         amount = sum(map(size_of, matches), Decimal(0))
         if rows := [x.row for match in sorted(matches, key=size_of, reverse=True) for x in match if x.row]:
-            reason += _("见{rows}。").format(rows=title_of_rows(rows))
+            reason += _("见{rows}。").format(rows=title_of_rows(rows, MOST_NOTED))
         if days := sorted({x.day for match in matches if not any(x.row for x in match) for x in match}):
             reason += _("见对账单上 {days} 的各笔。").format(days=_("、").join(map(str, days)))
         return self.not_compared(books, reason, amount)._replace(names_rows=True)
@@ -199,7 +200,7 @@ def _statement_row(books: Books, statement: Statement, line: Line | None = None)
     cells = [("余额", f"{statement.closing:.2f}")]
     if line is not None:
         cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
-        cells += [("摘要", line.kind.value)] if line.kind else []
+        cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
     return FlaggedRow(
         books.village.slug,
         LEDGER,
@@ -230,7 +231,7 @@ class OnlyAtBank(_BankFlag):
 
     name = "only-at-bank"
     title = N_("银行有，账上没有")
-    question = N_("银行的这一笔，为什么没有记账？")
+    question = N_("银行的这一笔，为什么账上没有，或者记的不一样？")
     rule = N_(
         "对账单上的一笔，到下个月的账公开或到期时，账上还没有；有说明而一直不入账的也算。一个月的手续费和利息合成一条，收入和支出分开写，"
         "金额取大的一边。"
@@ -238,12 +239,13 @@ class OnlyAtBank(_BankFlag):
         "对方户名里有村干部姓名的，写明这一点，不写姓名；这样的一笔只凭金额和账对上、又不是干部报酬的，列为没有比对；"
         "发给许多人的分红、补贴不算。"
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
-        "银行付出 {late} 天以后才记账的，列为没有比对。"
+        "银行收付 {late} 天以后才记账的，和账上最近三个月里每月不到 {petty} 元的手续费、利息，列为没有比对。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
     look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
 
+    petty: Decimal = Decimal(10)
     late: int = 30
 
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
@@ -256,7 +258,7 @@ class OnlyAtBank(_BankFlag):
                 reason = _("{entity}有 {count} 个月没有对账单，没有比对")
                 yield self.not_compared(books, reason.format(entity=translate_term(entity), count=count))
         yield from self._unconfirmed(books, results)
-        reason = _("有的钱从银行付出去，过了 {late} 天以上才记账；看不出是不是事后找的名目。")
+        reason = _("有的钱在银行收付以后，过了 {late} 天以上才记账；看不出是不是事后找的名目。")
         yield from self.unproved(
             books, reason.format(late=self.late), list(self._booked_late(results).items())
         )
@@ -274,6 +276,12 @@ class OnlyAtBank(_BankFlag):
                 continue
             is_charge = {item: item.line.kind in (LineKind.FEE, LineKind.INTEREST) for item in items}
             charges = [item for item in items if is_charge[item]]
+            is_recent = (books.last_day - result.month.end).days <= _TWO_MONTHS
+            if is_recent and sum(abs(item.line.amount) for item in charges) < self.petty:
+                yield from self.let_pass(
+                    books, _("有几笔小额的手续费、利息还没有记账，可能要几个月合记一笔。"), charges
+                )
+                charges = []
             for group in filter(None, (*([item] for item in items if not is_charge[item]), charges)):
                 lines = [item.line for item in group]
                 amount = max(_in_and_out(lines))
@@ -303,7 +311,7 @@ class OnlyAtBank(_BankFlag):
                 yield Flag(
                     self.name,
                     books.village.slug,
-                    group[0].reference,
+                    f"{result.entity}/{lines[0].day}/{lines[0].amount:.2f}",
                     lines[0].day,
                     amount,
                     message,
@@ -312,12 +320,12 @@ class OnlyAtBank(_BankFlag):
                 )
 
     def _booked_late(self, results: Sequence[Reconciliation]) -> dict[Row, Decimal]:
-        paid = (x for one in results for x in one.outstanding if not x.line.row and x.line.amount < 0)
+        moved = (x for one in results for x in one.outstanding if not x.line.row)
         return {
             x.row: abs(x.amount)
-            for item in paid
+            for item in moved
             for x in item.later
-            if x.row and x.kind is not LineKind.FEE and (x.day - item.line.day).days > self.late
+            if x.row and x.kind not in CHARGES and (x.day - item.line.day).days > self.late
         }
 
     def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[NotCompared]:
