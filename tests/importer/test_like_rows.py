@@ -8,7 +8,8 @@ from datetime import date
 import pytest
 
 from generator._internal.config.county_config import load_config
-from generator._internal.importer.import_tables import ImportOptions, import_tables
+from generator._internal.importer.import_tables import GivenIdentity, ImportOptions, import_tables
+from generator._internal.model.period import Period
 from tests.support.sample import lean_sample
 
 MONTH = "qingxi/qingshi/finance/2026-10"
@@ -44,7 +45,10 @@ def put(root, *rows, more=""):
 
 def stored(root):
     lines = (root / f"content_private/{MONTH}.parties.csv").read_text().splitlines()
-    return [f"{row['序号']} {row['金额'][:-3]} {row['对方']}".strip() for row in csv.DictReader(lines)]
+    return [
+        f"{row['序号']} {row['金额'].removesuffix('.00')} {row['对方']}".strip()
+        for row in csv.DictReader(lines)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -130,3 +134,42 @@ def test_no_guess_publishes_a_column_that_names_persons_too(root, heading):
 
     assert heading[:2] in str(report.all_findings())
     assert "谭德旺" not in report.placed[0].target.content.decode()
+
+
+def test_an_edited_record_keeps_its_numbers_and_names(root):
+    put(root, ",450,周一", ",600,吴二", ",600,郑三", more="收款人")
+    name, config = "青石村 2026年10月 财务收支", load_config(root)
+    edits = {(f"{name}.csv", name, cell): text for cell, text in (("I3", "600"), ("I5", "450"))}
+    options = ImportOptions(
+        GivenIdentity("finance", None, Period.holding(date(2026, 10, 1), "month")),
+        replaces=True,
+        has_own_files=True,
+        cell_edits=edits,
+    )
+    report = import_tables(
+        [(f"{name}.csv", (root / f"content/{MONTH}.csv").read_bytes())], config, options, date(2026, 11, 8)
+    )
+
+    assert report.placed[0].is_sound, [one.finding.message for _file, one in report.all_findings()]
+    assert stored(root) == ["002 600 周一", "003 600 吴二", "004 450 郑三"]
+
+
+def test_a_row_stays_its_payees_when_another_is_added_with_its_old_amount(root):
+    put(root, ",600,周一", more="收款人")
+    put(root, ",750,周一", ",600,吴二", more="收款人")
+
+    assert stored(root) == ["002 750 周一", "003 600 吴二"]
+
+
+def test_exchanged_payees_leave_the_public_rows_alone_and_their_receipts_are_questioned(root):
+    put(root, f",300,周一,收据 sha256:{'a' * 64}", ",450,吴二,", more="收款人,票据")
+
+    assert "sheet-receipts-moved" in put(root, ",300,吴二", ",450,周一", more="收款人")
+    assert stored(root) == ["002 300 吴二", "003 450 周一"]
+
+
+def test_a_row_that_is_split_remembers_its_payee(root):
+    put(root, ",4240,周一", more="收款人")
+
+    assert "sheet-parties-replaced" in put(root, ",2240,吴二", ",2000,吴二", more="收款人")
+    assert "2240.00,吴二,,,周一" in (root / f"content_private/{MONTH}.parties.csv").read_text()

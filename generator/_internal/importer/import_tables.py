@@ -199,7 +199,9 @@ def import_tables(
     hold_borrowed_openings(report)  # the step above may have blocked more tables
     for table in report.placed:
         if table.is_sound and table.draft.item.name == LEDGER:
-            keep_parties(table, config, read_package, replaces=options.replaces)
+            keep_parties(
+                table, config, read_package, replaces=options.replaces, is_own_file=options.has_own_files
+            )
     report.confirmed = _confirmed_files(report, config, mappings)
     if options.writes:
         write_tables(report, config)
@@ -301,7 +303,9 @@ def _add_table(
 
     # First so that rows match the stored ones, and again for the captions of receipts.
     draft = worded(with_row_limit(draft, file))
-    draft = with_kept_numbers(draft, config, referred, _reverted(draft, config, options))
+    draft = with_kept_numbers(
+        draft, config, referred, _reverted(draft, config, options), is_own_file=options.has_own_files
+    )
     draft, kept_findings = with_kept_receipts(draft, config)
     kept_findings += unmoved_receipt_findings(draft, config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config, file)

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
+from generator._internal.importer.receipts.receipt_changes import moved_finding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile, is_outside
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
@@ -46,7 +48,7 @@ def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Nam
     old = fit_lines(lines, entry_keys(read_csv(stored, "", TableReader(draft.item.schema))[0]))[0]
     places = range(len(NOBODY))
     return (
-        {index: Parties(*(one[at] if at in columns else "" for at in places)) for index, one in old.items()},
+        {index: _within(one, columns) for index, one in old.items()},
         {
             index: Parties(*(_without_numbers(record.parties.get(at, "")) for at in places))
             for index, record in enumerate(draft.records)
@@ -62,7 +64,12 @@ def _path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
 
 
 def keep_parties(
-    table: ImportedTable, config: CountyConfig, read_package: Callable[[Village], Package], *, replaces: bool
+    table: ImportedTable,
+    config: CountyConfig,
+    read_package: Callable[[Village], Package],
+    *,
+    replaces: bool,
+    is_own_file: bool,
 ) -> None:
     """Give a valid ledger its ``parties`` if they change; columns that the sheet lacks stay as they are."""
 
@@ -84,7 +91,11 @@ def keep_parties(
     stored = (r.table for r in read_package(draft.village).of_item(draft.item.name) if r.stem == draft.stem)
     old_keys = [key for old in stored for key in entry_keys(old)]
     columns = {place for record in draft.records for place in record.parties}
-    carried, lost = _carried(lines or [], old_keys, keys, has_payees=0 in columns)
+    carried, lost = _carried(lines or [], old_keys, keys, has_payees=0 in columns, is_own_file=is_own_file)
+    # What the sheet replaces under a row's number is remembered, however much else of the row changed.
+    last = {
+        at: _within(one, columns) for at, one in _by_number(lines or [], old_keys, keys).items()
+    } | carried
     named, personal = {}, 0
     for index, record in enumerate(draft.records):
         given = {place: _without_numbers(name) for place, name in record.parties.items()}
@@ -101,7 +112,7 @@ def keep_parties(
         return
     overwrites = sum(
         any(old not in ("", new) for old, new in zip(before, named.get(index, NOBODY), strict=True))
-        for index, before in carried.items()
+        for index, before in last.items()
     )
     if not replaces and (overwrites or lost or lines is None):
         if is_named:
@@ -109,14 +120,15 @@ def keep_parties(
         return
     if overwrites:
         say("sheet-parties-replaced", count=overwrites)
+        table.findings += _receipts_of_others(draft, last, named)
     if count := sum(any(name and at not in columns for at, name in enumerate(gone)) for gone in lost):
         say("sheet-parties-lost", count=count)
     if named:
         say("sheet-parties-kept", is_routine=True, count=len(named))
-    former = _carried(former_lines(lines or []), old_keys, keys, has_payees=0 in columns)[0]
+    former = _by_number(former_lines(lines or []), old_keys, keys)
     # Rows without names get a line too: it shows when equal rows have moved.
     content = party_content(
-        _line(key, *(one.get(at, NOBODY) for one in (named, carried, former)))
+        _line(key, *(one.get(at, NOBODY) for one in (named, last, former)))
         for at, key in enumerate(keys)
         if key.amount
     )
@@ -124,14 +136,44 @@ def keep_parties(
     table.parties = TargetFile(path, shown, content, state)
 
 
+def _within(parties: Parties, columns: Container[int]) -> Parties:
+    return Parties(*(name if at in columns else "" for at, name in enumerate(parties)))
+
+
+def _by_number(
+    lines: Sequence[PartyLine], old: Sequence[EntryKey], new: Sequence[EntryKey]
+) -> dict[int, Parties]:
+    """Return the stored parties by the index of the new row that has their row's number."""
+    stored = {old[index].number: parties for index, parties in fit_lines(lines, old)[0].items()}
+    return {index: stored[key.number] for index, key in enumerate(new) if key.number in stored}
+
+
+def _receipts_of_others(
+    draft: ParsedTable, last: Mapping[int, Parties], named: Mapping[int, Parties]
+) -> Iterator[CellFinding]:
+    """Yield a finding for each row with receipts whose payee is replaced."""
+    column = draft.item.schema.name_of(ROLE) or ""
+    for index, before in last.items():
+        if before.payee not in ("", named.get(index, NOBODY).payee) and draft.records[index].cells.get(
+            column
+        ):
+            yield moved_finding(draft, draft.records[index], column, [HEADER[4]])
+
+
 def _carried(
-    lines: Sequence[PartyLine], old: Sequence[EntryKey], new: Sequence[EntryKey], *, has_payees: bool
+    lines: Sequence[PartyLine],
+    old: Sequence[EntryKey],
+    new: Sequence[EntryKey],
+    *,
+    has_payees: bool,
+    is_own_file: bool,
 ) -> tuple[dict[int, Parties], list[Parties]]:
     """Return the stored parties by index of the new row, and those whose row is gone or in doubt.
 
     A row keeps its number through an import, and is the same while two of day, summary and amount are.
     A changed one is in doubt if another has what it had, or like rows came, went or changed places.
     Unless the sheet ``has_payees``, like rows that changed places may have exchanged their amounts.
+    In our own file, edited, the numbers leave no such doubt.
     """
     fitted, unfit = fit_lines(lines, old)
     rest = [line for line in lines if line.line in unfit]
@@ -152,6 +194,7 @@ def _carried(
         else:
             is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
             is_certain &= told[2] == tells[2] or told[:2] not in unsettled
+        is_certain |= is_own_file
         if is_certain and at is not None and sum(a == b for a, b in zip(told, tells, strict=True)) > 1:
             carried[at] = parties
         else:
