@@ -12,7 +12,8 @@ from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.bank_village import Village
-from tests.support.flags.officers import roster
+from tests.support.flags.books import books_of
+from tests.support.flags.officers import parties, roster
 from tests.support.invoices import NUMBER
 
 OFFICER, RECEIPT = "甲青松", f"发票 sha256:{'a' * 64}"
@@ -222,3 +223,43 @@ def test_a_payee_may_be_called_by_surname_and_post(tmp_path, party, is_asked):
     moves = [("2026-01-05", -268, f"转账@{party}")]
 
     assert bool(looked_at(tmp_path, ["2026-01-05,车费,办公费,,268"], moves, payee="张会计")[0]) == is_asked
+
+
+@pytest.mark.parametrize(
+    ("summary", "is_asked"), [("收宏达建材退水泥款", True), ("收往来款", False), ("收退耕还林款", False)]
+)
+def test_the_same_sum_from_the_payee_is_seen_in_any_words(tmp_path, summary, is_asked):
+    village = Village(
+        tmp_path, "2026-01-03,购水泥,维修养护,,46800", f"2026-03-09,{summary},其他收入,46800,", end="2026-03"
+    )
+    named = parties("2026-01-03,,46800,宏达建材,,", "2026-03-09,,46800,宏达建材,,")
+    found = village_flags(books_of(tmp_path, village.files, private=named))
+
+    assert ("paid-and-returned" in [flag.name for flag in found.flags]) == is_asked
+    assert noted(found.not_compared, "paid-and-returned") == ([] if is_asked else [46800])
+
+
+@pytest.mark.parametrize(
+    ("payee", "party"),
+    [("xi村股份经济合作社", "邻水县高滩镇xi村股份经济合作社"), ("老李五金店（李长贵）", "李长贵")],
+)
+def test_a_namesake_village_and_a_shops_owner_wait_for_a_word(tmp_path, payee, party):
+    moves = [("2026-01-05", -417, f"转账@{party}")]
+    flags, notes = looked_at(tmp_path, ["2026-01-05,付清运费,环境卫生,,417"], moves, payee=payee)
+
+    assert not flags and noted(notes, "only-at-bank") == [417]
+
+
+def test_a_changed_category_and_the_banks_own_interest_raise_nothing(tmp_path):
+    entries = ["2026-01-02,存款利息,其他收入,80.10,", "2026-01-05,购水管,办公费,,311"]
+    entries += ["2026-01-25,冲销记-002购水管,办公费,,-311", "2026-01-25,重记购水管,维修养护,,311"]
+    moves = [("2026-01-02", "80.10", "结息@"), ("2026-01-05", -311, "转账")]
+    flags, notes = looked_at(tmp_path, entries, moves, payee="农商行")
+
+    assert not flags and not noted(notes, "only-at-bank")
+
+
+def test_a_large_sum_that_an_officer_had_overnight_is_asked_about_though_called_a_reversal(tmp_path):
+    moves = [("2026-01-05", -80000, f"转账@{OFFICER}"), ("2026-01-08", 80000, f"冲正@{OFFICER}")]
+
+    assert looked_at(tmp_path, [], moves)[0]["only-at-bank"].amount == 80000

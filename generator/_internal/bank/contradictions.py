@@ -126,6 +126,10 @@ def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
     if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, _names(row)))):
         return "" if all(map(_stays, bank)) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
     others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST and not _is_banks_fee(x)]
+    if others and row.is_own:
+        return N_("银行的对方和账上的对方不完全一样")
+    if not others and all(x.kind in CHARGES for x in (row, *bank)) and all(map(is_go_between, _names(row))):
+        return ""
     is_loan = bool(row.party) and bool(re.search("[借贷欠]", row.text))
     if others and is_alone and _OF_BANK.search(row.text) and not (is_loan or firms_named(row.text)):
         return N_("账上是手续费或利息，银行的对方却是别人")
@@ -247,6 +251,8 @@ def _may_cancel(one: Line, other: Line) -> bool:
     if not first.row:
         return not is_another(first.party, fix.party)
     entries = [(abs(first.amount) * sign, "", "", x.text, x.day) for sign, x in ((1, first), (-1, fix))]
-    return _category(first) == _category(fix) and (
+    # What is booked again below its reversal may be under another category.
+    is_rebooked = first.day == fix.day and first.line > fix.line
+    return (is_rebooked or _category(first) == _category(fix)) and (
         are_alike(first.text, fix.text) or bool(reversals_in(entries).cancelled)
     )

@@ -76,7 +76,7 @@ class Line:
     the stored statement, and may name an outsider: a party that is no body of the village. ``more`` holds the
     words of the columns whose headings are not known, between ｜.
     A row has the ``sellers`` of its invoices, and ``is_listed`` if it is the total of a table of payees.
-    One with ``parts`` stands for their sum.
+    It ``is_own`` if its party is a body of the village. One with ``parts`` stands for their sum.
     """
 
     day: date
@@ -92,6 +92,7 @@ class Line:
     more: str = ""
     sellers: tuple[str, ...] = ()
     is_listed: bool = False
+    is_own: bool = False
 
     @property
     def shown_kind(self) -> LineKind:

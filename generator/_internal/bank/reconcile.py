@@ -144,6 +144,7 @@ def _name_payees(books: Books, ledger: Mapping[Period, LedgerMonth]) -> None:
     for line, row in ((x, x.row) for month in ledger.values() for x in month.lines if x.row):
         if (fitted := files.get(row.resource.path)) and row.index in fitted.by_row:
             line.party = fitted.by_row[row.index].payee
+            line.is_own = books.village.name[0] in line.party and is_ours(books, line.party)
         if invoices and line.amount < 0:
             sellers = (x.seller for one in row.receipts for x in invoices.get(one.sha256, ()))
             line.sellers = tuple(name for name in sellers if name and not is_go_between(name))

@@ -309,13 +309,14 @@ def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
         # Several corrections may touch the same rows; the marks of one state the same figures.
         is_mark = lesser in CORRECTION_FLAGS
         for at, flag in list(own.items()):
+            is_mirror = lesser is OnlyInLedger and not flag.is_likely
             for name, main in asked.get(flag.rows[0], ()):
                 one = by_name[name][main]
                 if one.covers(flag) and (not is_mark or one.subject == flag.subject):
                     kept[main] = by_name[name][main] = replace(
                         one,
                         message=one.message.replace(_(lesser.question), "")
-                        + ("" if is_mark else _added(flag, one))
+                        + ("" if is_mark or is_mirror else _added(flag, one))
                         + _(lesser.question),
                         joined=(*one.joined, flag.name, *flag.joined),
                     )

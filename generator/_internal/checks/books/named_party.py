@@ -177,7 +177,7 @@ def is_another(named: str, name: str) -> bool:
 
 
 def _is_another(named: str, name: str) -> bool:
-    if not named or not name or is_go_between(name):
+    if not named or not name or is_go_between(name) or f"({plain(name)})" in plain(named):
         return False
     if _UNREAD.search(name):
         return bool(party_of(name).isalpha()) and set(name).isdisjoint(named)

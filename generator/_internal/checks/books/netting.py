@@ -33,7 +33,10 @@ _MISTAKE = lazy_regex("冲(?![洗毁刷])|红字|更正|调[整账减]|作废|[�
 # These speak of the books themselves, whatever the sign of the amount.
 _ADJUSTS = lazy_regex("调[账帐]|账务调整|作废|[错误多]记|错[账帐]|记[错重]")
 _OVERPAID = lazy_regex(f"{_MISTAKE.pattern}|[多错误][付发]")
-REFUND = accomplished("退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)")
+REFUND = accomplished(
+    "退[回还款票货]|^退(?![耕休役伍职任林])|[收追]回.*(?:[多错误][付发]|重复)"
+    r"|(?<=\w\w)(?<![辞劝撤减衰进腾清离])退(?![耕休役伍职任林税出捕养化牧]|水[渠沟闸])(?=\w{1,8}[款费钱])"
+)
 _LAND_MONEY = lazy_regex("(?:[征占]地|土地(?=补)|青苗|安置|附着物)(?:补[偿助][款费金]?|[款费金])")
 _OF_A_PAYOUT = lazy_regex("[农各]户|银行|信用社|[多错误]领|[代补]?发放?|兑付|部分")
 # Why a payout did not arrive.

@@ -24,7 +24,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
-from generator._internal.flags.red_flag import MOST_NOTED, RedFlag, title_of_rows
+from generator._internal.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.period import Period
@@ -240,11 +240,13 @@ class OnlyAtBank(_BankFlag):
         "发给许多人的分红、补贴不算。"
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
         "银行收付 {late} 天以后才记账的，和账上最近三个月里每月不到 {petty} 元的手续费、利息，列为没有比对。"
+        "写着冲正的一出一进，对方和村干部同名、不在同一天、又在 {large_expense} 元以上的，照样问。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
     look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
 
+    large_expense: Decimal = LARGE_EXPENSE
     petty: Decimal = Decimal(10)
     late: int = 30
 
@@ -328,7 +330,7 @@ class OnlyAtBank(_BankFlag):
             if x.row and x.kind not in CHARGES and (x.day - item.line.day).days > self.late
         }
 
-    def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[NotCompared]:
+    def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield notes on the matches that wait for a person's word, and on what a bank is said to undo."""
         questions = (one for result in results for one in result.questions if not one.explanation)
         if doubts := list(dict.fromkeys(match for one in questions for match, _why in one.doubts)):
@@ -344,9 +346,23 @@ class OnlyAtBank(_BankFlag):
             yield self.on_matches(books, reason, own)
         at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
         undone: dict[str, list[Sequence[Line]]] = {}
-        for match in (match for match in at_bank if match[0].account == match[-1].account):
-            undone.setdefault(_said_of_officer(books, match), []).append(match)
         reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
+        for match in (match for match in at_bank if match[0].account == match[-1].account):
+            said, day, amount = _said_of_officer(books, match), match[0].day, size_of(match)
+            if said and amount >= self.large_expense and day != match[-1].day:
+                rows = tuple(_row_of(books, line) for line in match)
+                yield Flag(
+                    self.name,
+                    books.village.slug,
+                    f"{day}/{amount:.2f}",
+                    day,
+                    amount,
+                    reason + said,
+                    rows,
+                    True,
+                )
+            else:
+                undone.setdefault(said, []).append(match)
         yield from (self.on_matches(books, reason + said, matches) for said, matches in undone.items())
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from decimal import Decimal
 
-from generator._internal.checks.books.netting import REFUND
+from generator._internal.checks.books.netting import LENT, REFUND
 from generator._internal.checks.books.officers import OFFICER_ITEMS
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Reversal, Row
@@ -14,6 +14,7 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.evidence.shown_payees import bank_lines, shown_payees
 from generator._internal.flags.officers.mentions import Mention, mention_in
+from generator._internal.flags.payments.likeness import NEIGHBOURS, same_payee
 from generator._internal.flags.red_flag import LARGE_EXPENSE, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -31,6 +32,7 @@ class PaidAndReturned(RedFlag):
         "一笔支出，{days} 天以后退回了 {large_expense} 元以上；收款方和村干部同名的，隔天退回就算。"
         "要摘要写着退回，或者对账单上有这笔进账；只写着冲销的，可能只是改账。"
         "其余不在当天冲销或退回、不少于 {least} 元的支出和收入，列为没有比对。冲销后又重记的不算。"
+        "没有认出是退款、只是同一个对方后来交来同样多的钱的，也列为没有比对。"
     )
     why = N_("一出一进，账上正好相抵，别的规则都看不到；钱却在外面用了一段时间。")
     innocent = N_("工程或采购取消了；结算、审计以后退回多付的钱；代发没有成功。")
@@ -60,6 +62,21 @@ class PaidAndReturned(RedFlag):
         yield from self.unproved(books, reason, paid)
         reason = _("有的收入后来冲销或退还了，别的规则只看剩下的数；该不该冲、退给了谁，没有比对。")
         yield from self.unproved(books, reason, received)
+        reason = _("有的支出，同一个对方后来交来了同样多的钱；看不出是不是退回的，没有减去。")
+        yield from self.unproved(books, reason, list(self._equal_incomes(books)))
+
+    def _equal_incomes(self, books: Books) -> Iterator[tuple[Row, Decimal | None]]:
+        """Yield each payment whose payee later paid in as much, and that income; a loan is no such case."""
+        earlier: dict[Decimal, list[LedgerEntry]] = {}
+        for entry in books.net_entries if books.package.parties else ():
+            if entry.amount < self.least or entry in books.netted_refunds or LENT.search(entry.summary):
+                continue
+            equal = earlier.setdefault(entry.amount, [])
+            if not entry.is_income:
+                equal.append(entry)
+            elif own := [one for one in equal[-NEIGHBOURS:] if same_payee(books, one, entry)]:
+                equal.remove(own[-1])
+                yield from ((own[-1].row, entry.amount), (entry.row, None))
 
     def _flag_on(self, books: Books, entry: LedgerEntry, back: list[Reversal]) -> Flag | None:
         mention = _officer_paid(books, entry)
