@@ -14,7 +14,7 @@ from tests.support.counties import written
 from tests.support.flags.bank_village import Village
 from tests.support.flags.books import books_of
 from tests.support.flags.officers import parties, roster
-from tests.support.invoices import NUMBER
+from tests.support.invoices import NUMBER, OTHER
 
 OFFICER, RECEIPT = "甲青松", f"发票 sha256:{'a' * 64}"
 
@@ -107,6 +107,7 @@ def test_one_payment_to_another_party_is_one_flag_and_knows_a_later_officer(tmp_
     ("payee", "party", "is_asked"),
     [
         ("东山供电所", "国网某省电力公司示范供电分公司", False),
+        ("邮局", "中国邮政集团有限公司示范县分公司", False),
         ("东山水厂", "示范县自来水有限公司", False),
         ("东山镇财政所", "示范县东山镇人民政府", False),
         ("东山供电所", "示范县自来水有限公司", True),
@@ -263,3 +264,25 @@ def test_a_large_sum_that_an_officer_had_overnight_is_asked_about_though_called_
     moves = [("2026-01-05", -80000, f"转账@{OFFICER}"), ("2026-01-08", 80000, f"冲正@{OFFICER}")]
 
     assert looked_at(tmp_path, [], moves)[0]["only-at-bank"].amount == 80000
+
+
+@pytest.mark.parametrize(("first", "is_doubted"), [(400, False), (38, True)])
+@pytest.mark.parametrize("summary", ["购砖瓦（红星砖厂400元、青云瓦厂38元）", "购砖瓦"])
+def test_each_payee_must_get_the_share_that_summary_or_invoice_states(tmp_path, summary, first, is_doubted):
+    names = ("红星砖厂", "青云瓦厂")
+    if "元" not in summary:
+        both = (
+            Invoice(NUMBER, total=Decimal(400), seller=names[0]),
+            Invoice(OTHER, total=Decimal(38), seller=names[1]),
+        )
+        written(
+            tmp_path, "content_private/dong/xi/_invoices/a.csv", invoice_content({"a" * 64: both}).decode()
+        )
+    moves = [
+        ("2026-01-05", -paid, f"转账@{name}") for name, paid in zip(names, (first, 438 - first), strict=True)
+    ]
+    flags, notes = looked_at(
+        tmp_path, [f"2026-01-05,{summary},维修养护,,438,,{RECEIPT}"], moves, payee="、".join(names)
+    )
+
+    assert not flags and noted(notes, "only-at-bank") == ([438] if is_doubted else [])

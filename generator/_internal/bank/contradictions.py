@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from datetime import date
+from decimal import Decimal
 from functools import lru_cache
 
 from generator._internal.bank.lines import TRANSFER, Line, LineKind, says_cash
@@ -20,10 +21,12 @@ from generator._internal.checks.books.named_party import (
     payees_named,
 )
 from generator._internal.checks.books.phrases.named_months import without_meetings
+from generator._internal.checks.books.phrases.written_sums import in_figures
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
 from generator._internal.messages import N_
 from generator._internal.model.surnames import SURNAMES
+from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MOVED = lazy_regex("转账|内部|划转")
@@ -140,7 +143,30 @@ def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
             return N_("账上是发给个人的钱，银行的对方却是单位")
         if not firms and len({x.outsider for x in others}) + len(bank) - len(others) < heads:
             return N_("账上是发给几个人或几户的，银行的收款人没有这么多")
-    return _other_party(row, bank)
+    return _other_party(row, bank) or (_other_shares(row, bank) if is_alone else "")
+
+
+def _other_shares(row: Line, bank: Sequence[Line]) -> str:
+    """Hold what each of several parties got against the row's words and invoices."""
+    moved: dict[str, Decimal] = {}
+    for line in bank:
+        moved[line.party] = moved.get(line.party, ZERO) + abs(line.amount)
+    if len(moved) < 2:
+        return ""
+    words = in_figures(f"{row.text};{row.row.text('备注') if row.row else ''};{row.party}")
+    for party, amount in moved.items():
+        names = (re.escape(plain(x)) for x in (party, *_names(row)) if may_be(x, party))
+        stated = {
+            Decimal(x)
+            for name in names
+            for x in re.findall(rf"{name}[^\d,;、]{{0,4}}(\d+(?:\.\d+)?)元", words)
+        }
+        billed = [
+            x or amount for seller, x in zip(row.sellers, row.billed, strict=True) if may_be(seller, party)
+        ]
+        if (stated and amount not in stated) or (billed and amount > sum(billed)):
+            return N_("几个对方各得多少，银行和账上或发票上写的不一样")
+    return ""
 
 
 def _heads(row: Line) -> int:

@@ -75,8 +75,9 @@ class Line:
     The ledger's lines have a ``row``. The bank's have the number of their ``account``, and their ``line`` in
     the stored statement, and may name an outsider: a party that is no body of the village. ``more`` holds the
     words of the columns whose headings are not known, between ｜.
-    A row has the ``sellers`` of its invoices, and ``is_listed`` if it is the total of a table of payees.
-    It ``is_own`` if its party is a body of the village. One with ``parts`` stands for their sum.
+    A row has the ``sellers`` of its invoices and what each ``billed``. It ``is_listed`` if it is the total
+    of a table of payees, and ``is_own`` if its party is a body of the village.
+    One with ``parts`` stands for their sum.
     """
 
     day: date
@@ -91,6 +92,7 @@ class Line:
     outsider: str = ""
     more: str = ""
     sellers: tuple[str, ...] = ()
+    billed: tuple[Decimal | None, ...] = ()
     is_listed: bool = False
     is_own: bool = False
 

@@ -146,8 +146,9 @@ def _name_payees(books: Books, ledger: Mapping[Period, LedgerMonth]) -> None:
             line.party = fitted.by_row[row.index].payee
             line.is_own = books.village.name[0] in line.party and is_ours(books, line.party)
         if invoices and line.amount < 0:
-            sellers = (x.seller for one in row.receipts for x in invoices.get(one.sha256, ()))
-            line.sellers = tuple(name for name in sellers if name and not is_go_between(name))
+            attached = (x for one in row.receipts for x in invoices.get(one.sha256, ()))
+            bills = [x for x in attached if x.seller and not is_go_between(x.seller)]
+            line.sellers, line.billed = tuple(x.seller for x in bills), tuple(x.most for x in bills)
         line.is_listed = -line.amount in totals and is_for_many(line.text + row.role("category"))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of, signers_of
@@ -19,6 +19,7 @@ from generator._internal.flags.evidence.invoices import (
     InvoiceShort,
 )
 from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
+from generator._internal.flags.evidence.shown_payees import shown_payees
 from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
@@ -60,7 +61,9 @@ def missing_inputs(red_flag: RedFlag, books: Books) -> Iterator[str]:
         and any(map(books.resources, kind.needs or kind.also_reads))
     ):
         yield _("没有干部名册、监督委员会或选举的记录，不知道谁是干部，没有比对姓名")
-    if kind in _ON_PAYEES:
+    if kind in (Hospitality, OfficerBuilder) and (shown := books.once(shown_payees)):
+        yield from _without_payee(books, {entry for entry, names in shown.items() if names})
+    elif kind in _ON_PAYEES:
         yield from books.once(_without_payee)
     if kind is HandlerApproves:
         yield from _without_approver(books)
@@ -82,11 +85,15 @@ def _without_invoice(books: Books) -> list[str]:
     return _said_of(lacking, _("{count} 笔支出（共 {amount} 元）没有附读得出的发票，没有比对：{rows}。"))
 
 
-def _without_payee(books: Books) -> list[str]:
+def _without_payee(books: Books, shown: Collection[LedgerEntry] = ()) -> list[str]:
     if books.config.settings.private_content is None:
         return []
-    lacking = [one for one in books.payments if not parties_of(books, one).payee]
-    if lacking and not any(parties_of(books, one).payee for one in books.entries if not one.is_income):
+    lacking = [one for one in books.payments if not parties_of(books, one).payee and one not in shown]
+    if (
+        lacking
+        and not shown
+        and not any(parties_of(books, one).payee for one in books.entries if not one.is_income)
+    ):
         return [_("没有记下收款方，付给了谁只看了摘要")]
     return _said_of(
         lacking, _("{count} 笔支出（共 {amount} 元）没有记下收款方，付给了谁只看了摘要：{rows}。")
