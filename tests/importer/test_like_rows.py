@@ -173,3 +173,16 @@ def test_a_row_that_is_split_remembers_its_payee(root):
 
     assert "sheet-parties-replaced" in put(root, ",2240,吴二", ",2000,吴二", more="收款人")
     assert "2240.00,吴二,,,周一" in (root / f"content_private/{MONTH}.parties.csv").read_text()
+
+
+@pytest.mark.parametrize(("remark", "is_told"), [("令狐二虎领", True), ("宏达建材送货", False)])
+def test_the_clerk_is_told_when_a_public_cell_repeats_a_private_name(root, remark, is_told):
+    assert (
+        "sheet-parties-public" in put(root, f",300,宏达建材,令狐二虎,{remark}", more="收款人,经办人,备注")
+    ) == is_told
+
+
+def test_the_clerk_is_told_that_the_names_of_a_deleted_row_go(root):
+    put(root, ",300,周一", ",450,吴二", more="收款人")
+
+    assert "sheet-parties-lost" in put(root, ",450,吴二", more="收款人")

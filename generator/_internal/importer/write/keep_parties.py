@@ -7,6 +7,8 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from pathlib import Path
 
+from generator._internal.checks.books.named_party import persons_named
+from generator._internal.checks.books.wording import plain
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
@@ -34,6 +36,7 @@ from generator._internal.records.party_file import (
 )
 from generator._internal.records.table_reader import TableReader
 
+_MOST_NAMED = 20
 _LONG_NUMBER = re.compile(r"(?:\d[ *-]*){7,}[Xx]?")
 # The parties of the stored rows and of a sheet's, by index.
 Names = tuple[dict[int, Parties], dict[int, Parties]]
@@ -105,6 +108,8 @@ def keep_parties(
             named[index] = parties
     if personal:
         say("sheet-parties-number", count=personal)
+    if rows := _repeating(draft, named):
+        say("sheet-parties-public", count=len(rows), rows="、".join(map(str, rows[:_MOST_NAMED])))
     stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
     if columns and stayed:
         say("sheet-parties-stayed", columns="、".join(HEADER[4 + at] for at in sorted(stayed)))
@@ -121,7 +126,8 @@ def keep_parties(
     if overwrites:
         say("sheet-parties-replaced", count=overwrites)
         table.findings += _receipts_of_others(draft, last, named)
-    if count := sum(any(name and at not in columns for at, name in enumerate(gone)) for gone in lost):
+    remaining = {*named.values(), *last.values()}
+    if count := sum(gone != _within(gone, columns) or gone not in remaining for gone in lost):
         say("sheet-parties-lost", count=count)
     if named:
         say("sheet-parties-kept", is_routine=True, count=len(named))
@@ -134,6 +140,18 @@ def keep_parties(
     )
     state = ImportState.DIFFERENT if path.is_file() else ImportState.NEW
     table.parties = TargetFile(path, shown, content, state)
+
+
+def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:
+    """Return the sheet's rows whose public cells have the name of a person who stands beside any row."""
+    names = {name for one in named.values() for cell in one for name in persons_named(cell)}
+    starts, lengths = {name[0] for name in names}, set(map(len, names))
+    texts = ((record.row + 1, plain("|".join(record.cells.values()))) for record in draft.records if names)
+    return [
+        row
+        for row, text in texts
+        if any(text[at : at + n] in names for at, sign in enumerate(text) if sign in starts for n in lengths)
+    ]
 
 
 def _within(parties: Parties, columns: Container[int]) -> Parties:

@@ -328,10 +328,18 @@ CELL_MEANINGS: dict[str, Wording] = {
         example="账.xlsx | count=2",
     ),
     "sheet-parties-lost": Wording(
-        N_("以前记下的对方、经办人、审批人，有 {count} 行在这张表里认不准是哪一笔，不再保留"),
+        N_("以前记下的对方、经办人、审批人，有 {count} 行在这张表里没有了或认不准是哪一笔，不再保留"),
         N_("那几笔还在的，请在表上写好这三列，再交一次"),
         "warning",
         example="账.xlsx | count=2",
+    ),
+    "sheet-parties-public": Wording(
+        N_(
+            "有 {count} 行（如表上第 {rows} 行）的摘要、备注等处，像是也写着收款人、经办人或审批人的姓名；这些格子会公开"
+        ),
+        N_("不该公开的，请从那几格里删去"),
+        "warning",
+        example="账.xlsx | count=1 | rows=5",
     ),
     "sheet-parties-stayed": Wording(
         N_("这张表里没有读到{columns}，留着的是以前记下的"),
