@@ -12,7 +12,7 @@ from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.bank_village import Village
-from tests.support.flags.books import books_of
+from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties, roster
 from tests.support.invoices import NUMBER, OTHER
 
@@ -286,3 +286,26 @@ def test_each_payee_must_get_the_share_that_summary_or_invoice_states(tmp_path, 
     )
 
     assert not flags and noted(notes, "only-at-bank") == ([438] if is_doubted else [])
+
+
+@pytest.mark.parametrize("summary", ["田丰退化肥款", "田丰退林木苗款", "收差价"])
+@pytest.mark.parametrize("back", [780, 300])
+def test_no_flag_on_a_short_invoice_overlooks_what_its_payee_paid_in(tmp_path, summary, back):
+    files = ledger(f"2026-01-05,购物资,维修养护,,3210,,{RECEIPT}", f"2026-01-20,{summary},其他收入,{back},")
+    private = parties("2026-01-05,,3210,田丰农资,,", f"2026-01-20,,{back},田丰农资,,")
+    private["_invoices/a.csv"] = invoice_content({"a" * 64: (Invoice(NUMBER, total=Decimal(2430)),)}).decode()
+    found = village_flags(books_of(tmp_path, files, private=private))
+
+    assert ["300.00 元像是退款" in flag.message for flag in found.flags] == ([] if back == 780 else [True])
+    assert noted(found.not_compared, "invoice-short") == ([780] if back == 780 else [])
+
+
+@pytest.mark.parametrize(
+    ("again", "rows"), [(("2026-01-07", "赵黑子"), [2]), (("2026-01-21", "田丰农资"), [])]
+)
+def test_no_row_is_matched_with_a_payment_that_the_bank_took_back(tmp_path, again, rows):
+    moves = [("2026-01-05", -3950, "转账@田丰农资"), ("2026-01-05", 3950, "冲正@田丰农资")]
+    moves.append((again[0], -3950, f"转账@{again[1]}"))
+    flags, _notes = looked_at(tmp_path, ["2026-01-07,购化肥,维修养护,,3950"], moves, payee="田丰农资")
+
+    assert [len(flag.rows) for flag in flags.values()] == rows

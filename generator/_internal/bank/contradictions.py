@@ -33,7 +33,7 @@ _MOVED = lazy_regex("转账|内部|划转")
 _DRAWN = lazy_regex("提现|取现|[提取]取?现金|备用金")
 _FETCHED = lazy_regex("提现|取现|[提取领]取?(?:现金|备用金)")
 _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
-_BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
+BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
 _COUNT = lazy_regex(
     r"(?<![第\d.每])(\d{1,5}|[一二两三四五六七八九十百]+)[余多]?个?(?:[户人名位]|家(?![具电庭])|农户|村民|党员)(?![均次])"
@@ -82,7 +82,7 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
     if not book:
         if bank[0].account != bank[-1].account:
             return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
-        is_undone = any(_BY_BANK.search(line.text) for line in bank)
+        is_undone = any(BY_BANK.search(line.text) for line in bank)
         is_undone &= len({x.party for x in bank if x.party and not is_go_between(x.party)}) < 2
         return "" if is_undone else N_("一出一进，账上都没有，看不出是银行冲正的")
     bank = [x for x in bank if not _is_banks_fee(x)] or bank
@@ -232,7 +232,7 @@ def _is_withdrawal(line: Line) -> bool:
         line.kind is LineKind.REVERSAL
         and line.amount < 0
         and _is_cash(line)
-        and not _BY_BANK.search(line.text)
+        and not BY_BANK.search(line.text)
     )
 
 

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from itertools import accumulate, chain, combinations
 
-from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS
+from generator._internal.bank.contradictions import BY_BANK, CHARGES, NEAR_DAYS
 from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
 from generator._internal.bank.lines import Line, LineKind, total
 from generator._internal.bank.pair_lines import FAR_DAYS, Key, Pair, days_apart, grouped, look_alike, pairs_by
@@ -39,6 +39,10 @@ class Matching:
     def match_near(self) -> None:
         """Match what lies a few days apart: one with one, reversals, and several with one."""
         bank, book, may_shift = self.bank, self.book, not self._is_punctual()
+        # What the bank took back, unknown to the ledger, paid for no row.
+        undone = [x for x in bank if x.party and BY_BANK.search(x.text) and x.amount not in self._booked]
+        pairs = _reversed(list(bank), undone, GROUP_DAYS) if undone else ()
+        self._take((line, fix) for line, fix in pairs if line.party == fix.party and line.day <= fix.day)
         batches = [
             (wholes, list(sums_by(list(lines), bond, 0)))
             for wholes, lines in ((book, bank), (bank, book))

@@ -16,7 +16,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_entries, flagged_row, quoted
-from generator._internal.flags.income.loose_money import loose_refunds
+from generator._internal.flags.income.loose_money import later_from_payee, loose_refunds
 from generator._internal.flags.meetings.under_meetings import AROUND
 from generator._internal.flags.payments.likeness import NEIGHBOURS, names_payee, same_payee, total_of
 from generator._internal.flags.payments.nearby import between, in_order
@@ -112,6 +112,8 @@ def with_refunds(flag: Flag, books: Books) -> Flag:
         for back in later[: 4 * NEIGHBOURS]
         if back.is_income and any(_may_be_for(books, back, one) for one in paid[:NEIGHBOURS])
     ]
+    from_payee = (back for one in paid[:NEIGHBOURS] for back in later_from_payee(books, one))
+    own = list(dict.fromkeys((*own, *(back for back in from_payee if back.amount <= total_of(paid)))))
     if not own:
         return flag
     said = _("此后有 {amount} 元像是退款，对方或事由和这里的相近；看不出退的是哪一笔，没有减去：{rows}。")

@@ -141,11 +141,11 @@ def _said_of_equal(line: Line, other: Line) -> str:
 
 
 def _said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:
-    """Return that the bank moved the amount of ``line`` the other way too, if the ledger lacks that also."""
+    """Return that the bank moved the amount of ``line`` the other way too, if that is unmatched also."""
     others = (x for x in books.once(_left_over)[result.entity].get(-line.amount, ()) if not x.row)
     if (other := min(others, key=lambda x: abs(x.day - line.day), default=None)) is None:
         return ""
-    said = _("对账单上 {day} 有金额相同、方向相反的一笔，账上也没有；看不出是不是同一笔钱的一出一进。")
+    said = _("对账单上 {day} 有金额相同、方向相反的一笔，也没有和账对上；看不出是不是同一笔钱的一出一进。")
     return said.format(day=other.day)
 
 

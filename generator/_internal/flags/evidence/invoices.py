@@ -20,6 +20,7 @@ from generator._internal.flags.evidence.attached_invoices import (
     read_invoices,
 )
 from generator._internal.flags.evidence.invoice_cover import lowest_readings
+from generator._internal.flags.income.loose_money import later_from_payee
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number, joined
 from generator._internal.messages import N_, _
@@ -46,6 +47,7 @@ class InvoiceShort(RedFlag):
         "一笔支出比它所附各张发票的价税合计多 {least} 元以上。只读到不含税金额的，按最高税率 13% 算。"
         "另附着读不出金额的收据或发票的，不比；说明里写着合同、清单、照片之类的不算收据。"
         "写明了钱数的手续费，不超过 {fee} 元的，不用发票。红字发票比退回的钱多的，列为没有比对。"
+        "同一个对方一年内正好交来差额的，也列为没有比对。"
     )
     why = N_("发票只能证明它写的那个数。")
     innocent = N_("还有发票没有附；一部分是付给农户的，没有发票。")
@@ -59,6 +61,7 @@ class InvoiceShort(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
+        refunds: set[LedgerEntry] = set()
         for one in books.once(invoiced):
             entry, most = one.entry, lowest_readings([one.limits])
             covered = None if most is None else max(sum(most.values(), Decimal(0)), Decimal(0))
@@ -69,6 +72,12 @@ class InvoiceShort(RedFlag):
                 reason = _("{day} 付的 {paid} 元附着读不出金额的票据，没有比对")
                 reason = reason.format(day=entry.day, paid=money(entry.amount)) + _("。")
                 yield from self.unproved(books, reason, [(entry.row, entry.amount)])
+                continue
+            equal = (x for x in later_from_payee(books, entry) if x.amount == entry.amount - covered)
+            if back := next((x for x in equal if x not in refunds), None):
+                refunds.add(back)
+                reason = _("有的支出比发票多，同一个对方后来交来的钱正好是差额；不能肯定就是退的这一笔。")
+                yield from self.unproved(books, reason, [(entry.row, back.amount), (back.row, None)])
                 continue
             message = _("付了 {paid} 元，所附 {count} 张发票至多 {covered} 元，差 {excess} 元。").format(
                 paid=money(entry.amount),

@@ -209,6 +209,6 @@ def _excess(count: int, paid: Decimal, covered: Decimal) -> str:
 
 
 def _overuse(number: str, count: int, paid: Decimal, covered: Decimal) -> str:
-    return _("尾号 {number} 的发票附在不止一笔支出上。").format(number=number[-8:]) + _excess(
-        count, paid, covered
-    )
+    said = _("尾号 {number} 的发票附在不止一笔支出上。").format(number=number[-8:])
+    others = _("别的几笔另有发票，没有列出。") if count == 1 else ""
+    return said + others + _excess(count, paid, covered)

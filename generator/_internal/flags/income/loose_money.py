@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
+from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.checks.books import stated_sums as kinds
@@ -22,12 +23,14 @@ from generator._internal.checks.books.wording import (
     subject_of,
 )
 from generator._internal.flags.income.linked import all_links, linked_entries
+from generator._internal.flags.payments.likeness import same_payee
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
 from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
+_YEAR, _MOST_READ = timedelta(365), 200
 _GIVEN_BACK = lazy_regex(f"{REFUND.pattern}|退[给付赔]|返[还回给]|[交缴]回")
 
 
@@ -156,3 +159,16 @@ def _names(party: str) -> list[str]:
     """Return how a summary may write a party: in full, or as 顺发建筑 or 付顺发 of 试验县顺发建筑工程公司."""
     _town, own, trade = firm_of(party)
     return [name for name in (party_of(party), own + trade[:2], trade and f"付{own}") if len(name) > 1]
+
+
+def later_from_payee(books: Books, entry: LedgerEntry) -> list[LedgerEntry]:
+    """Return what a payment's payee paid in within a year, that is neither netted nor another table's."""
+    if not parties_of(books, entry).payee:
+        return []
+    later = between(books.once(_loose_incomes), entry.day, entry.day + _YEAR)
+    return [one for one in later[:_MOST_READ] if same_payee(books, one, entry)]
+
+
+def _loose_incomes(books: Books) -> list[LedgerEntry]:
+    taken = books.netted_refunds.union(books.once(linked_entries))
+    return [one for one in books.incomes if one not in taken and not DEPOSIT.search(one.summary)]
