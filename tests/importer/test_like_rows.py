@@ -139,7 +139,10 @@ def test_no_guess_publishes_a_column_that_names_persons_too(root, heading):
 def test_an_edited_record_keeps_its_numbers_and_names(root):
     put(root, ",450,周一", ",600,吴二", ",600,郑三", more="收款人")
     name, config = "青石村 2026年10月 财务收支", load_config(root)
-    edits = {(f"{name}.csv", name, cell): text for cell, text in (("I3", "600"), ("I5", "450"))}
+    edits = {
+        (f"{name}.csv", name, cell): text
+        for cell, text in (("I3", "600"), ("I5", "450"), ("B5", "2026-10-19"), ("D5", "泵站维护"))
+    }
     options = ImportOptions(
         GivenIdentity("finance", None, Period.holding(date(2026, 10, 1), "month")),
         replaces=True,

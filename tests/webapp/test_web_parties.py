@@ -142,3 +142,13 @@ def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk)
     page = clerk.put_in("账.csv", sheet("邝小芸").replace("水渠".encode(), "水沟".encode()))
     assert "不要写是谁" in hand_in(clerk, page, reason="少记了邝小芸的", **_POSTING).text
     assert "也换回这一份以前的" in clerk.get(address.replace("/review/", "/done/")).text
+
+
+def test_a_public_name_is_said_before_submitting_and_a_reviewer_is_told_rows_by_number(clerk: Clerk) -> None:
+    enrolled(clerk)
+    again = EXPENSE.replace("003,", "004,").replace("记-002", "记-003").replace("614703", "613503")
+    page = clerk.put_in("账.csv", sheet("佘大勇") + f"\n{again}佘大勇领,,".encode())
+
+    assert "这些格子会公开" in hand_in(clerk, page, role="").text
+    hand_in(clerk, page, **_POSTING)
+    assert "与「序号 003」那一行相同" in clerk.get(waiting(clerk)).text

@@ -212,8 +212,8 @@ def _carried(
         else:
             is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
             is_certain &= told[2] == tells[2] or told[:2] not in unsettled
-        is_certain |= is_own_file
-        if is_certain and at is not None and sum(a == b for a, b in zip(told, tells, strict=True)) > 1:
+        is_certain &= sum(a == b for a, b in zip(told, tells, strict=True)) > 1
+        if at is not None and (is_certain or is_own_file):
             carried[at] = parties
         else:
             lost.append(parties)

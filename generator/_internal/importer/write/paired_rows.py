@@ -52,7 +52,9 @@ def paired_rows(
         at = schema.fields.index(key)
         numbered = {row[at]: index for index, row in enumerate(before)}
         same = {index: numbered[row[at]] for index, row in enumerate(after) if row[at] in numbered}
-        # The file may be an older version than the stored one.
+        if len(same) == len(before) == len(after):
+            return same
+        # With other rows, the file may be another version than the stored one.
         pairs = {x: y for x, y in same.items() if 2 * _agreement(old[y], new[x], distinctive) > 1}
     if item.is_ledger:
         _pair_like_entries(old, new, compared, names, pairs)

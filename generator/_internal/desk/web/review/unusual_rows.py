@@ -42,7 +42,7 @@ def unusual_in(
     keeps_receipts: bool,
 ) -> tuple[Unusual, ...]:
     """Return what is unusual in a table: reminders first, then payments by their amount."""
-    remarks = list(_reminders(resource, len(rows)))
+    remarks = list(_reminders(resource, rows))
     # The checks have just said theirs again, and with the values.
     checked = {finding.code for finding in resource.findings}
     remarks += [
@@ -64,13 +64,18 @@ def unusual_in(
     )
 
 
-def _reminders(resource: Resource, count: int) -> Iterator[Remark]:
-    indexes = {line: index for index, line in enumerate(resource.table.lines[:count])}
+def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
+    indexes = {line: index for index, line in enumerate(resource.table.lines[: len(rows)])}
     for finding in resource.findings:
         if not finding.is_error and finding.code not in IGNORED_CODES:
             index = indexes.get(finding.place.line or 0)
             request = _("请核对，把情况写明") if index is not None else ""
-            yield Remark(index, finding.translated()[0], request)
+            text, line = finding.translated()[0], str(finding.facts.get("line"))
+            # A reviewer sees no line of the stored file.
+            if line.isdecimal() and int(line) in indexes:
+                other = _("「{row}」那一行").format(row=rows[indexes[int(line)]].key)
+                text = text.replace(_("第 {line} 行").format(line=line), other)
+            yield Remark(index, text, request)
 
 
 def _payments(resource: Resource) -> list[tuple[int, Decimal]]:

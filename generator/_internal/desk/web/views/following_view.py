@@ -23,6 +23,8 @@ from generator._internal.model.resource import Package, RegisterKind
 
 _LISTED_CHANGES = 5
 
+_SAID_AGAIN = ("sheet-receipts-moved", "sheet-receipts-alike", "sheet-parties-public", "sheet-parties-lost")
+
 
 @dataclass(frozen=True, slots=True)
 class OtherTableNotice:
@@ -46,12 +48,12 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     """Return what a clerk must know before submitting an upload, whatever its kind."""
     findings = [found.finding for table in imported.tables for found in table.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
-    receipts = (finding for finding in findings if finding.code == "sheet-receipts-moved")
+    weighty = (finding for finding in findings if finding.code in _SAID_AGAIN)
     notices = [
         *upload_notices(imported),
         *(
             OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=hint_of(one)))
-            for one in receipts
+            for one in weighty
         ),
         *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),
         *map(OtherTableNotice, rival_notices(context, paths_of(imported))),

@@ -67,6 +67,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-scheme-conflict": N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
     "sheet-parties-differ": N_("请核对是哪一个对"),
     "sheet-twice": N_("请只留一张；两张都要的，在「这张表是」里给其中一张写上份名"),
+    "sheet-receipts-alike": N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
     "sheet-receipts-moved": N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
     "sheet-receipts-gone": N_("请核对是否漏了这一行；改了编号的，在「附票据」里附到新的一行"),
     "receipt-form": N_("票据请在「附票据」里附，不要手写；写乱了的按「还原」"),
