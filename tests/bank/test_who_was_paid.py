@@ -309,3 +309,33 @@ def test_no_row_is_matched_with_a_payment_that_the_bank_took_back(tmp_path, agai
     flags, _notes = looked_at(tmp_path, ["2026-01-07,购化肥,维修养护,,3950"], moves, payee="田丰农资")
 
     assert [len(flag.rows) for flag in flags.values()] == rows
+
+
+@pytest.mark.parametrize("party", ["示范县鑫源电力安装有限公司", "大勇电力工程有限公司", "鑫源电力有限公司"])
+def test_a_contractor_is_not_taken_for_the_power_company_and_the_note_says_why(tmp_path, party):
+    entries, moves = [f"2026-01-05,付电费,水电费,,231,,{RECEIPT}"], [("2026-01-05", -231, f"转账@{party}")]
+    _flags, notes = looked_at(tmp_path, entries, moves, payee="供电所", seller=party)
+
+    assert noted(notes, "only-at-bank") == noted(notes, "invoice-other-seller") == [231]
+    assert "和账上的对方不完全一样" in repr(notes)
+
+
+@pytest.mark.parametrize(("summary", "is_listed"), [("付鑫隆涂料款", True), ("购珠宝", False)])
+def test_a_name_without_its_trade_proves_no_payee(tmp_path, summary, is_listed):
+    entries, moves = (
+        [f"2026-01-05,{summary},其他支出,,311,,{RECEIPT}"],
+        [("2026-01-05", -311, "转账@鑫隆珠宝有限公司")],
+    )
+    _flags, notes = looked_at(tmp_path, entries, moves, payee="鑫隆公司", seller="鑫隆珠宝有限公司")
+
+    assert ("只凭金额和日期" in repr(notes)) == is_listed
+
+
+@pytest.mark.parametrize(("first", "expected"), [(165, []), (320, [330])])
+def test_a_sum_for_each_is_held_against_what_each_got(tmp_path, first, expected):
+    moves = [("2026-01-05", -first, "工资@冯大山"), ("2026-01-05", first - 330, "工资@马小六")]
+    _flags, notes = looked_at(
+        tmp_path, ["2026-01-05,护林员工资（每人165元）,其他支出,,330"], moves, payee="冯大山、马小六"
+    )
+
+    assert noted(notes, "only-at-bank") == expected

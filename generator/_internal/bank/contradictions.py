@@ -18,6 +18,7 @@ from generator._internal.checks.books.named_party import (
     is_same,
     may_be,
     names_another,
+    omitted_trade,
     payees_named,
 )
 from generator._internal.checks.books.phrases.named_months import without_meetings
@@ -106,11 +107,18 @@ def is_shown(match: Sequence[Line]) -> bool:
     if not paid:
         return all(row.kind in CHARGES for row in book)
     return all(
-        (_is_kept(row) and _stays(line) and not line.outsider)
-        or any(is_same(name, line.party) for name in _names(row))
+        (_is_kept(row) and _stays(line) and not line.outsider) or _is_its_party(row, line.party)
         for row in book
         for line in paid
     )
+
+
+def _is_its_party(row: Line, party: str) -> bool:
+    """Return whether a row names ``party``; firms of any trade may share a short name."""
+    own = [x for x in (*payees_named(row.party), *firms_named(row.text)) if is_same(x, party)]
+    if own:
+        return any(omitted_trade(name, party) in row.text for name in own)
+    return any(is_same(seller, party) for seller in row.sellers)
 
 
 def _is_unnamed(row: Line) -> bool:
@@ -154,9 +162,11 @@ def _other_shares(row: Line, bank: Sequence[Line]) -> str:
     if len(moved) < 2:
         return ""
     words = in_figures(f"{row.text};{row.row.text('备注') if row.row else ''};{row.party}")
+    each = {Decimal(x) for x in re.findall(r"(?:每[人户]|各)(\d+(?:\.\d+)?)元", words)}
+    each = {one for one in each if one * len(moved) == abs(row.amount)}
     for party, amount in moved.items():
         names = (re.escape(plain(x)) for x in (party, *_names(row)) if may_be(x, party))
-        stated = {
+        stated = each or {
             Decimal(x)
             for name in names
             for x in re.findall(rf"{name}[^\d,;、]{{0,4}}(\d+(?:\.\d+)?)元", words)

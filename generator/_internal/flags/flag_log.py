@@ -204,7 +204,7 @@ class GoneFlag(NamedTuple):
     @property
     def as_asked(self) -> str:
         """Return its matter as words of that time, whose lines and figures may no longer hold."""
-        return self.matter and _("问的时候是：{matter}").format(matter=self.matter)
+        return self.matter and _("问的时候是（行号也是那时的）：{matter}").format(matter=self.matter)
 
     @property
     def rule(self) -> str:

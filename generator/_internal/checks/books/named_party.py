@@ -80,6 +80,8 @@ _HEAD_OFFICES = tuple(
     )
 )
 _BY_POST = lazy_regex(r"\w(?:会计|出纳|主任|书记|支书|组长|师傅|老板)")
+_UTILITY = lazy_regex("供[电水]|电[力网信]|自来水|燃气|移动|联通")
+_CONTRACTOR = lazy_regex("工程|安装|装饰|设计|咨询|材料|用品|经营部|商行|店")
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
 _NO_NAME = lazy_regex(r"[各\d]|[员户工人]$|[村居农]民$")
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
@@ -251,6 +253,12 @@ def is_same(named: str, name: str) -> bool:
     return is_trade and is_bare and bool(long.form) and not _TRADE.fullmatch(short.body)
 
 
+def omitted_trade(named: str, name: str) -> str:
+    """Return how the trade of ``name`` begins, if ``named`` has none: 珠宝 of 鑫隆珠宝, for 鑫隆公司."""
+    ours, theirs = _parts(named).body, _parts(name).body
+    return theirs[len(ours) :][:2] if len(ours) <= _LONGEST_BARE_NAME and theirs.startswith(ours) else ""
+
+
 def has_same_body(named: str, name: str) -> bool:
     """Return whether two names are equal but for place, legal form and branch."""
     return _parts(legal_person(named)).body == _parts(legal_person(name)).body
@@ -259,6 +267,10 @@ def has_same_body(named: str, name: str) -> bool:
 def may_be(named: str, name: str) -> bool:
     """Return whether ``name`` is the party ``named``, or of its kind where that is only 保险公司."""
     if trade := _trade_of(named, name):
+        if _UTILITY.search(named) and not _CONTRACTOR.search(named):
+            is_grid = trade != "供电" or re.search("国网|电网|供电", name)
+            if _CONTRACTOR.search(name) or not is_grid:
+                return False
         return bool(re.search(trade + _AFTER_TRADE, _as_supplier(re.sub(r"\([^()]*\)", "", plain(name)))))
     return is_same(named, name) and not (has_aside(named, name) or has_aside(name, named))
 

@@ -333,9 +333,11 @@ class OnlyAtBank(_BankFlag):
     def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield notes on the matches that wait for a person's word, and on what a bank is said to undo."""
         questions = (one for result in results for one in result.questions if not one.explanation)
-        if doubts := list(dict.fromkeys(match for one in questions for match, _why in one.doubts)):
-            reason = _("有 {count} 处和银行只是金额相同，还没有人确认，见调节表。")
-            yield self.on_matches(books, reason.format(count=len(doubts)), doubts)
+        doubts = dict(doubt for one in questions for doubt in one.doubts)
+        for why in dict.fromkeys(doubts.values()):
+            alike = [match for match in doubts if doubts[match] == why]
+            reason = _("有 {count} 处和银行只是金额相同，还没有人确认，见调节表：{reason}。")
+            yield self.on_matches(books, reason.format(count=len(alike), reason=_(why)), alike)
         if own := [
             match
             for match in dict.fromkeys((*doubts, *_unproved(results)))

@@ -335,7 +335,7 @@ CELL_MEANINGS: dict[str, Wording] = {
     ),
     "sheet-parties-public": Wording(
         N_(
-            "有 {count} 行（如表上第 {rows} 行）的摘要、备注等处，像是也写着收款人、经办人或审批人的姓名；这些格子会公开"
+            "有 {count} 行（如表上第 {rows} 行）的摘要、备注或票据说明里，像是也写着收款人、经办人或审批人的姓名；这些格子会公开"
         ),
         N_("不该公开的，请从那几格里删去"),
         "warning",
