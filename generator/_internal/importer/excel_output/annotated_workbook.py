@@ -84,6 +84,7 @@ _HINTS: Mapping[str, str] = {
     "sheet-parties-differ": N_("请核对是哪一个对"),
     "sheet-twice": N_("请只留一张"),
     "sheet-differs": N_("请核对；确实要换的，交表时写明为什么更正"),
+    "sheet-receipts-alike": N_("请对照票据核对"),
     "sheet-receipts-gone": N_("请核对是否漏了这一行"),
     "sheet-receipts-moved": N_("请对照票据核对"),
     "sheet-receipts-unread": N_("这一处不用改表，请告诉县里"),
