@@ -339,3 +339,40 @@ def test_a_sum_for_each_is_held_against_what_each_got(tmp_path, first, expected)
     )
 
     assert noted(notes, "only-at-bank") == expected
+
+
+@pytest.mark.parametrize(
+    ("rate", "is_doubted"),
+    [
+        ("每人每月165元", True),
+        ("2人×165元", True),
+        ("165元/人", True),
+        ("人均55元×3个月", True),
+        ("二一添作五", False),
+    ],
+)
+def test_unequal_shares_are_named_however_the_rate_is_worded(tmp_path, rate, is_doubted):
+    moves = [("2026-01-05", -320, "工资@冯大山"), ("2026-01-05", -10, "工资@马小六")]
+    _flags, notes = looked_at(
+        tmp_path, [f"2026-01-05,护林员工资（{rate}）,其他支出,,330"], moves, payee="冯大山、马小六"
+    )
+
+    assert ("各得多少，银行" in repr(notes), "只凭金额和日期" in repr(notes)) == (is_doubted, not is_doubted)
+
+
+@pytest.mark.parametrize(
+    ("summary", "memo", "is_doubted", "is_listed"),
+    [
+        ("提取备用金", "转账", True, False),
+        ("转入库存现金", "网银", True, False),
+        ("转入另一账户", "转账", False, True),
+        ("提取备用金", "现金支取", False, False),
+    ],
+)
+def test_a_transfer_to_the_villages_own_name_proves_no_account(
+    tmp_path, summary, memo, is_doubted, is_listed
+):
+    moves = [("2026-01-05", -330, f"{memo}@xi村股份经济合作社")]
+    _flags, notes = looked_at(tmp_path, [f"2026-01-05,{summary},内部转账,,330"], moves)
+
+    assert ("看不出是" in repr(notes), "只凭金额和日期" in repr(notes)) == (is_doubted, is_listed)

@@ -18,6 +18,7 @@ from tests.support.flags.officers import roster
         ("周一；甲青松,,", [Flag]),
         (",,吴二", [Flag]),
         (",郑三,", [Flag]),
+        ("聚福酒楼,,", [Flag]),
         ("周一,,", [NotCompared]),
         (",,", []),
     ],

@@ -46,6 +46,7 @@ _SEVERAL = lazy_regex(
 )
 # What is bought for several persons is paid to one.
 _BOUGHT = lazy_regex("^(?!.*(?:补[贴助偿]|工资|报酬|分红)).*(?:餐|住宿|车费|保险|体检|[购买品]|物资)")
+_BY_HEAD = lazy_regex(r"每[人户位名]|[人户]均|各\d|/[人户]|[人户][×x*]|[×x*]\d+[人户]")
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
 NEAR_DAYS, _TRANSFER_FEE = 10, 200
 
@@ -106,8 +107,9 @@ def is_shown(match: Sequence[Line]) -> bool:
     paid = [x for x in bank if x.kind not in CHARGES or _is_paid_out(x)]
     if not paid:
         return all(row.kind in CHARGES for row in book)
-    return all(
-        (_is_kept(row) and _stays(line) and not line.outsider) or _is_its_party(row, line.party)
+    # A name proves neither each party's share, nor which account of the village it was.
+    return len({line.party for line in paid}) == 1 and all(
+        _is_its_party(row, line.party) if line.outsider else _is_kept(row) and _is_cash(line)
         for row in book
         for line in paid
     )
@@ -135,7 +137,9 @@ def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
     if any(map(_is_withdrawal, bank)) and not is_moved and not _FETCHED.search(row.text):
         return N_("银行是取现金，看不出钱给了谁")
     if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, _names(row)))):
-        return "" if all(map(_stays, bank)) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
+        return (
+            "" if all(_stays(row, x) for x in bank) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
+        )
     others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST and not _is_banks_fee(x)]
     if others and row.is_own:
         return N_("银行的对方和账上的对方不完全一样")
@@ -162,8 +166,9 @@ def _other_shares(row: Line, bank: Sequence[Line]) -> str:
     if len(moved) < 2:
         return ""
     words = in_figures(f"{row.text};{row.row.text('备注') if row.row else ''};{row.party}")
-    each = {Decimal(x) for x in re.findall(r"(?:每[人户]|各)(\d+(?:\.\d+)?)元", words)}
-    each = {one for one in each if one * len(moved) == abs(row.amount)}
+    each = {Decimal(x) for x in re.findall(r"(\d+(?:\.\d+)?)元", words)} if _BY_HEAD.search(words) else set()
+    share = abs(row.amount) / len(moved)
+    each = {share for one in each if one and not share % one}
     for party, amount in moved.items():
         names = (re.escape(plain(x)) for x in (party, *_names(row)) if may_be(x, party))
         stated = each or {
@@ -221,9 +226,10 @@ def _is_banks_fee(line: Line) -> bool:
     return line.kind is LineKind.FEE and (-line.amount <= _TRANSFER_FEE or not _is_paid_out(line))
 
 
-def _stays(line: Line) -> bool:
-    """Return whether the bank shows cash, or a body of the village as the other party."""
-    return _is_cash(line) or (not line.outsider and (bool(line.party) or _is_withdrawal(line)))
+def _stays(row: Line, line: Line) -> bool:
+    """Return whether the bank shows cash or, where the row speaks of none, a body of the village."""
+    is_transfer = bool(line.party) and not (says_cash(row.text) or _DRAWN.search(row.text))
+    return _is_cash(line) or (not line.outsider and (is_transfer or _is_withdrawal(line)))
 
 
 def _is_cash(line: Line) -> bool:

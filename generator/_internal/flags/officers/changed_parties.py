@@ -11,6 +11,7 @@ from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.officers.taken_money import persons_in
+from generator._internal.flags.payments.perks import is_caterer, is_hospitality
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
@@ -25,7 +26,7 @@ class PartyChanged(RedFlag):
     title = N_("记下的对方、经办人或审批人后来改了")
     question = N_("原来为什么那样写，票据上签的是谁？")
     rule = N_(
-        "再交同一个月的账时换掉了记下的名字：对方原来和村干部同名，现在不是；或者同一个名字先后在经办人和审批人两栏里出现过，"
+        "再交同一个月的账时换掉了记下的名字：对方原来和村干部同名或像是饭馆，现在不是；或者同一个名字先后在经办人和审批人两栏里出现过，"
         "现在不是。别的改动列为没有比对。直接改文件的、整份撤回的，那一笔删了的，和表上没有这几列、又认不准是哪一笔的，"
         "看不出来。"
     )
@@ -57,6 +58,8 @@ def _traces_gone(books: Books, entry: LedgerEntry, former: Parties) -> Iterator[
     now = parties_of(books, entry)
     if set(officers_named(books, former.payee, None)) - set(officers_named(books, now.payee, None)):
         yield _("原来的对方里有和现任或曾任村干部相同的姓名，现在没有这个姓名了。")
+    if not entry.is_income and is_caterer(former.payee) and not is_hospitality(books, entry):
+        yield _("原来的对方里有饭馆、烟酒这一类词，现在没有了。")
     handled, approved, handles, approves = (persons_in(books, x, entry.day) for x in (*former[1:], *now[1:]))
     if (handled | handles) & (approved | approves) - (handles & approves):
         yield _("有一个名字在经办人和审批人两栏里都记过，现在不是这样了。")

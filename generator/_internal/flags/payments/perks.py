@@ -268,6 +268,11 @@ def is_hospitality(books: Books, entry: LedgerEntry) -> bool:
     return bool(_hospitality_in(entry.summary, entry.remark, parties_of(books, entry).payee)[1])
 
 
+def is_caterer(payee: str) -> bool:
+    """Return whether a name has a word for meals, tobacco or drink."""
+    return bool(_hospitality_in(payee)[1])
+
+
 @lru_cache(maxsize=8_192)
 def _hospitality_in(*texts: str) -> tuple[str, tuple[re.Match[str], ...]]:
     words = plain("/".join(texts))
