@@ -165,6 +165,17 @@ def test_an_invoice_of_a_day_to_come_is_named(tmp_path):
         ("发9家占地赔偿", "", True),
         ("发三组农户土地流转费", "", True),
         ("付清沟工钱", "共15人", True),
+        ("付护林员袁小兵、张志强工资", "", True),
+        ("付6月张强和袁小兵工资", "", True),
+        ("付袁小兵45元，韩立春300元运费", "", True),
+        ("付运费 袁小兵（45）/韩立春（300）", "", True),
+        ("付村民陈大勇、杨小军、黄有才青苗补偿", "", True),
+        ("付清沟工钱", "袁小兵 张志强", True),
+        ("巡河补助，每人115元", "", True),
+        ("付袁小兵45元运费，其余是别家的", "", True),
+        ("巡河补助，每人345元", "", False),
+        ("付袁小兵黄沙、石子款345元", "", False),
+        ("付袁小兵工钱115元×3天", "", False),
         ("报销袁小兵垫付永兴五金店灯泡款", "", True),
         ("付清沟工钱", "村民代表会议31人通过", False),
         ("付黄沙和石子款", "", False),
@@ -376,3 +387,12 @@ def test_a_transfer_to_the_villages_own_name_proves_no_account(
     _flags, notes = looked_at(tmp_path, [f"2026-01-05,{summary},内部转账,,330"], moves)
 
     assert ("看不出是" in repr(notes), "只凭金额和日期" in repr(notes)) == (is_doubted, is_listed)
+
+
+def test_a_purchase_that_states_its_transfer_fee_is_not_called_a_fee(tmp_path):
+    moves = [("2026-01-05", -1280, "转账@宏达建材"), ("2026-01-05", -5, "手续费@")]
+    flags, notes = looked_at(
+        tmp_path, ["2026-01-05,购管材（含手续费5元）,维修养护,,1285"], moves, payee="宏达建材"
+    )
+
+    assert not flags and not noted(notes, "only-at-bank")

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from datetime import date
-from decimal import Decimal
 from functools import lru_cache
 
 from generator._internal.bank.lines import TRANSFER, Line, LineKind, says_cash
+from generator._internal.bank.shares import names_of, other_shares, too_few_paid
 from generator._internal.checks.books.named_party import (
     firms_named,
     is_another,
@@ -21,13 +21,9 @@ from generator._internal.checks.books.named_party import (
     omitted_trade,
     payees_named,
 )
-from generator._internal.checks.books.phrases.named_months import without_meetings
-from generator._internal.checks.books.phrases.written_sums import in_figures
 from generator._internal.checks.books.reversals import reversals_in
-from generator._internal.checks.books.wording import are_alike, party_of, plain, subject_of
+from generator._internal.checks.books.wording import are_alike, party_of, subject_of
 from generator._internal.messages import N_
-from generator._internal.model.surnames import SURNAMES
-from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MOVED = lazy_regex("转账|内部|划转")
@@ -36,17 +32,6 @@ _FETCHED = lazy_regex("提现|取现|[提取领]取?(?:现金|备用金)")
 _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
 BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
-_COUNT = lazy_regex(
-    r"(?<![第\d.每])(\d{1,5}|[一二两三四五六七八九十百]+)[余多]?个?(?:[户人名位]|家(?![具电庭])|农户|村民|党员)(?![均次])"
-)
-_SEVERAL = lazy_regex(
-    rf"[等各][农户人]|名单|花名册|(?:发放|工资|补[贴助偿]|分配|签领|领款)(?:明细)?(?:表|清册)|(?:村|两委)干部.*(?:报酬|工资)"
-    rf"|(?:^|[付发给(:])(?!付)[{SURNAMES}]\w\w?(?:、[{SURNAMES}]\w|等[^\W级])"
-    rf"|(?:^|[付发给(:])(?!付)[{SURNAMES}]\w\w[和及与,/][{SURNAMES}]\w|[组村社](?:农户|村民|群众)(?![{SURNAMES}]|[委小代会])"
-)
-# What is bought for several persons is paid to one.
-_BOUGHT = lazy_regex("^(?!.*(?:补[贴助偿]|工资|报酬|分红)).*(?:餐|住宿|车费|保险|体检|[购买品]|物资)")
-_BY_HEAD = lazy_regex(r"每[人户位名]|[人户]均|各\d|/[人户]|[人户][×x*]|[×x*]\d+[人户]")
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
 NEAR_DAYS, _TRANSFER_FEE = 10, 200
 
@@ -125,83 +110,38 @@ def _is_its_party(row: Line, party: str) -> bool:
 
 def _is_unnamed(row: Line) -> bool:
     """Return whether a row gives nothing to hold against the bank's other party."""
-    return not (_names(row) or _is_kept(row) or row.kind in CHARGES)
-
-
-def _names(row: Line) -> Sequence[str]:
-    return (*payees_named(row.party), *firms_named(row.text), *row.sellers)
+    return not (names_of(row) or _is_kept(row) or row.kind in CHARGES)
 
 
 def _unsupported(row: Line, bank: Sequence[Line], *, is_alone: bool) -> str:
     is_moved = bool(_MOVED.search(_category(row))) and not (firms_named(row.text) or row.sellers)
     if any(map(_is_withdrawal, bank)) and not is_moved and not _FETCHED.search(row.text):
         return N_("银行是取现金，看不出钱给了谁")
-    if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, _names(row)))):
+    if is_moved or (_is_kept(row) and not row.sellers and not any(map(is_firm, names_of(row)))):
         return (
             "" if all(_stays(row, x) for x in bank) else N_("账上是存取现金或内部转账，银行的这一笔看不出是")
         )
     others = [x for x in bank if _is_paid_out(x) and x.kind is not LineKind.INTEREST and not _is_banks_fee(x)]
     if others and row.is_own:
         return N_("银行的对方和账上的对方不完全一样")
-    if not others and all(x.kind in CHARGES for x in (row, *bank)) and all(map(is_go_between, _names(row))):
+    if not others and all(x.kind in CHARGES for x in (row, *bank)) and all(map(is_go_between, names_of(row))):
         return ""
     is_loan = bool(row.party) and bool(re.search("[借贷欠]", row.text))
-    if others and is_alone and _OF_BANK.search(row.text) and not (is_loan or firms_named(row.text)):
+    if (
+        others
+        and is_alone
+        and _OF_BANK.search(row.text.partition("含")[0])
+        and not (is_loan or firms_named(row.text))
+    ):
         return N_("账上是手续费或利息，银行的对方却是别人")
-    if row.amount < 0 and others:
-        firms, heads = [x.outsider for x in others if is_firm(x.outsider)], _heads(row)
-        is_pay = is_for_many(row.text) or row.is_listed or (heads > 1 and "补偿" in row.text)
-        if firms and is_pay and not (firms_named(row.text) or _BOUGHT.search(row.text)):
-            return N_("账上是发给个人的钱，银行的对方却是单位")
-        if not firms and len({x.outsider for x in others}) + len(bank) - len(others) < heads:
-            return N_("账上是发给几个人或几户的，银行的收款人没有这么多")
-    return _other_party(row, bank) or (_other_shares(row, bank) if is_alone else "")
-
-
-def _other_shares(row: Line, bank: Sequence[Line]) -> str:
-    """Hold what each of several parties got against the row's words and invoices."""
-    moved: dict[str, Decimal] = {}
-    for line in bank:
-        moved[line.party] = moved.get(line.party, ZERO) + abs(line.amount)
-    if len(moved) < 2:
-        return ""
-    words = in_figures(f"{row.text};{row.row.text('备注') if row.row else ''};{row.party}")
-    each = {Decimal(x) for x in re.findall(r"(\d+(?:\.\d+)?)元", words)} if _BY_HEAD.search(words) else set()
-    share = abs(row.amount) / len(moved)
-    each = {share for one in each if one and not share % one}
-    for party, amount in moved.items():
-        names = (re.escape(plain(x)) for x in (party, *_names(row)) if may_be(x, party))
-        stated = each or {
-            Decimal(x)
-            for name in names
-            for x in re.findall(rf"{name}[^\d,;、]{{0,4}}(\d+(?:\.\d+)?)元", words)
-        }
-        billed = [
-            x or amount for seller, x in zip(row.sellers, row.billed, strict=True) if may_be(seller, party)
-        ]
-        if (stated and amount not in stated) or (billed and amount > sum(billed)):
-            return N_("几个对方各得多少，银行和账上或发票上写的不一样")
-    return ""
-
-
-def _heads(row: Line) -> int:
-    """Return to how many persons a row says, at least, that its money went."""
-    papers = (row.row.text("备注"), *(one.caption for one in row.row.receipts)) if row.row else ()
-    remark = without_meetings(papers[0]) if papers else ""
-    said = plain(f"{'' if _BOUGHT.search(row.text) else f'{_with_commas(row.text)}|{remark}'}|{row.party}")
-    counts = [int(x) if x.isdigit() else 1 + (x != "一") for x in _COUNT.findall(said)]
-    is_several = row.is_listed or row.party.endswith("等") or _SEVERAL.search("|".join((said, *papers)))
-    return max(counts, default=2 if is_several else 1)
-
-
-def _with_commas(text: str) -> str:
-    """Return ``text`` with a comma for each space that may stand between two names."""
-    return re.sub(rf"\s+(?=[{SURNAMES}])", "、", text)
+    if row.amount < 0 and others and (reason := too_few_paid(row, others, len(bank) - len(others))):
+        return reason
+    return _other_party(row, bank) or (other_shares(row, bank) if is_alone else "")
 
 
 def _other_party(row: Line, bank: Sequence[Line]) -> str:
     """Hold each source that names a party against the bank's; none speaks for another."""
-    if not _names(row):
+    if not names_of(row):
         return ""
     # The bank's summary is the payer's own word, and proves nothing.
     cells = [[x.party] if x.party else x.more.split("｜") for x in bank]
@@ -255,7 +195,7 @@ def _is_withdrawal(line: Line) -> bool:
 def _is_to_cash(row: Line) -> bool:
     if _MOVED.search(_category(row)):
         return True
-    is_to_firm = any(is_firm(name) and not is_go_between(name) for name in _names(row))
+    is_to_firm = any(is_firm(name) and not is_go_between(name) for name in names_of(row))
     return row.kind in (LineKind.CASH, LineKind.REVERSAL) and (
         not is_to_firm or bool(_FETCHED.search(row.text))
     )

@@ -15,7 +15,7 @@ from generator._internal.bank.lines import Line, LineKind, size_of, total
 from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.questions import Question
 from generator._internal.bank.reconcile import Outstanding, Reconciliation
-from generator._internal.checks.books.named_party import is_firm
+from generator._internal.checks.books.named_party import is_firm, is_go_between
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.privacy.detectors.named_facts import masked_text
@@ -130,7 +130,11 @@ def _match(match: Sequence[Line]) -> str:
     def what(line: Line) -> str:
         if line.row:
             return _what(line)
-        hidden = _("单位或商户，户名不显示") if is_firm(line.party) else _("可能是个人，户名不显示")
+        hidden = (
+            _("单位或商户，户名不显示")
+            if is_firm(line.party) or is_go_between(line.party)
+            else _("可能是个人，户名不显示")
+        )
         party = "" if _ORGANISATION.fullmatch(line.party) else hidden if line.party else _("没有给出对方")
         return _("对账单：{what}").format(what=f"{_what(line)} {party}".strip())
 
