@@ -57,18 +57,18 @@ CASES = {
     "another masked name": (
         OpenAdvance,
         advanced(("暂借王某", 4500), ("收李某还借款", -4500)),
-        [(4500, None, "第 3 行")],
+        [(4500, None, "第 3、4 行")],
     ),
     "a longer masked name": (
         OpenAdvance,
         advanced(("暂借王某", 4500), ("收王某某还借款", -4500)),
-        [(4500, None, "第 3 行")],
+        [(4500, None, "第 3、4 行")],
     ),
     "the same masked name": (OpenAdvance, advanced(("暂借王某", 4500), ("收王某还借款", -4500)), []),
     "a part from another": (
         OpenAdvance,
         advanced(("暂借王某", 4500), ("收李某还借款", -3000)),
-        [(1500, 2, "3,000.00 元不能肯定"), (3000, None, "第 3 行")],
+        [(1500, 2, "3,000.00 元不能肯定"), (3000, None, "第 3、4 行")],
     ),
     "a refund above the first advance": (
         OpenAdvance,

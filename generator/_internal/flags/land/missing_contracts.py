@@ -39,6 +39,7 @@ _NOT_BY_CONTRACT = affirmed(r"家庭承包|到户|部分")
 # How many contracts that share one token are compared with a thing, so that time stays linear.
 _MOST_COMPARED = 40
 _QUANTITY = lazy_regex(r"(\d+(?:\.\d+)?)(\D*)")
+_BESIDE = lazy_regex("[边旁侧]|附近|[对后前]面|门[前口]|以[东南西北]")
 _MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")
 
 
@@ -378,7 +379,8 @@ def _is_cited_for_other(thing: _Thing, lease: Lease) -> bool:
 
 def _is_named(thing: _Thing, lease: Lease) -> bool:
     short, long = sorted((subject_of(thing.name), subject_of(lease.name)), key=len)
-    return bool(short) and short in long and not are_apart(thing.name, lease.name)
+    is_beside = bool(_BESIDE.search(thing.name)) != bool(_BESIDE.search(lease.name))
+    return bool(short) and short in long and not is_beside and not are_apart(thing.name, lease.name)
 
 
 def _is_alike(thing: _Thing, lease: Lease) -> bool:

@@ -107,3 +107,9 @@ def undecided(books: Books, row: Row, about: str, amount: Decimal | None, day: d
         return _("日子、事情或条件和这里写的对不上")
 
     return uncounted(books, row, names, why)
+
+
+def unexcused(books: Books, row: Row) -> str:
+    """Return the meetings on the thing of ``row``, in which no leave for what a flag asks about was read."""
+    name = row.role("lead")
+    return uncounted(books, row, lambda text: names_matter(text, name), lambda _one: _("没有读到同意这样办"))

@@ -32,6 +32,8 @@ _WITNESS = lazy_regex(
 _CONTRACTS = lazy_regex("承[建揽包租做]|施工|[租包]给|交[给由]|中[选标]|借给|借款|暂借|本人[^,未没不]*回避")
 _OVERSEES = lazy_regex("监督|验收|主持|组织|牵头")
 _GOES_TO = lazy_regex(f"(?:由|给|同意|[人方]是)[^,]{{0,4}}{_POST.pattern}")
+# A clause that gives the work to "him" belongs to the one in which he stood aside.
+_CLAUSE_END = lazy_regex("(?<!回避)(?<!回避表决)(?<!申报),|,(?![^,]*[由给](?:其(?![他它余])|[他她](?!人)))")
 _PLACE = lazy_regex(r"^(?:\w{1,3}[县镇乡村]|[一二三四五六七八九十\d]+[组社])+(?=\w\w)")
 _NAME_OR_WORDS = lazy_regex(r"\w{4,}|\b\w\w\b")
 _LONG_AGO, _RATIFIED_WITHIN = timedelta(730), timedelta(120)
@@ -142,7 +144,7 @@ def is_voted(books: Books, mention: Mention, about: str, day: date, row: Row, am
         is_in_time = meeting.days[0] - day <= _RATIFIED_WITHIN
         own = meeting.on(lambda sentence: names_matter(sentence, about)) if is_in_time else ()
         return "。".join(
-            one for one in own if any(_gives(books, mention, part) for part in plain(one).split(","))
+            one for one in own if any(_gives(books, mention, part) for part in _CLAUSE_END.split(plain(one)))
         )
 
     return bool(said_on(books, row, amount, pick, day - _LONG_AGO))

@@ -22,6 +22,7 @@ from generator._internal.flags.evidence.attached_invoices import has_bill
 from generator._internal.flags.evidence.shown_payees import ShownPayee, shown_payees
 from generator._internal.flags.income.linked import all_links
 from generator._internal.flags.income.pay import is_pay
+from generator._internal.flags.meetings.uncounted_meetings import unexcused
 from generator._internal.flags.officers.mentions import (
     Mention,
     is_voted,
@@ -126,7 +127,9 @@ class OfficerBuilder(RedFlag):
             if sum(job.amount for job in jobs) >= self.least:
                 total, sums = sum_by_table((job.row, job.amount) for job in jobs)
                 message = jobs[0].mention.said_of(_("施工或收款的一方")) + sums + _said_of_sources(jobs)
-                message += _("已有的会议记录里，没有看到写明由干部承揽的决议。")
+                message += _("已有的会议记录里，没有看到写明由干部承揽的决议。") + unexcused(
+                    books, jobs[0].row
+                )
                 yield self.flag([job.row for job in jobs], total, message, day=jobs[0].day, is_likely=True)
         reason = _("有的支出收款人和村干部同名，按摘要不像工程款，没有附票据，无法核对。")
         yield from self.unproved(books, reason, repaid)
@@ -309,7 +312,7 @@ class OfficerTenant(RedFlag):
                 continue
             message = title_of_rows([row]) + _("：")
             message += mention.said_of(_("交租金的一方") if paid else _("承包方"))
-            message += _("「关系」没有写明是村干部。")
+            message += _("「关系」没有写明是村干部。") + unexcused(books, row)
             rows = [row, *(entry.row for entry in paid)]
             yield self.flag(rows, rent, message, day=day, is_likely=True, known_by=row)
         reason = _("有的租金是和村干部同名的人交的，看不出是代交，还是自己承包。")

@@ -240,7 +240,9 @@ def _returned(books: Books, entry: LedgerEntry, advances: Sequence[Advance]) -> 
             else -(is_same is False)
         )
         is_strange = party < 1 and min(len(ours), len(theirs)) > 1 and set(ours).isdisjoint(theirs)
-        is_anothers = party < 0 and (is_strange or any(same_payee(books, x.entry, entry) for x in advances))
+        is_anothers = party < 0 and (
+            is_strange or not entry.is_income or any(same_payee(books, x.entry, entry) for x in advances)
+        )
         is_firms = party < 1 and _FIRM.search(ours) and _FIRM.search(theirs) and not are_alike(ours, theirs)
         if is_anothers or is_firms or side_money(LOAN, entry, taken.summary) or _is_older(entry, taken):
             continue

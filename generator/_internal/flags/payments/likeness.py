@@ -133,7 +133,12 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
 def _is_named_after(firm: str, person: str) -> bool:
     """Return whether a firm bears a person's given name, as 大勇施工队 does that of 罗大勇."""
     name = party_of(person)
-    return len(name) in (2, 3) and not is_firm(person) and is_firm(firm) and name[-2:] in firm
+    return (
+        len(name) in (2, 3)
+        and not is_firm(person)
+        and (is_firm(firm) or len(party_of(firm)) > 3)
+        and name[-2:] in firm
+    )
 
 
 def names_payee(books: Books, text: str, entry: LedgerEntry) -> bool:

@@ -144,8 +144,10 @@ class OpenAdvance(RedFlag):
         reason = _("有的预支在账上找不到退回或报账，债权债务表里像是它的一笔却没有余额，无法核对。")
         yield from self.unproved(books, reason, written_off)
         yield from self._closed_by_words(books, advances)
-        reason = _("有的预支按金额算是还了，但还款写的人或事和它不完全一样，不能肯定是同一笔。")
-        yield from self.unproved(books, reason, [(a.entry.row, a.doubtful) for a in advances if a.doubtful])
+        reason = _("有的预支当作还了或报了账，但后一笔写的人或事和它不完全一样，不能肯定是同一笔。")
+        doubted: dict[Row, Decimal | None] = {a.entry.row: a.doubtful for a in advances if a.doubtful}
+        doubted |= {back.row: None for a in advances if a.doubtful for back in a.returns}
+        yield from self.unproved(books, reason, list(doubted.items()))
         returned = books.once(counted_returns)
         mixed = (e for e in books.incomes if e.row in returned and adds_interest(e) and not interest_in(e))
         reason = _("有的还款连本带息，看不出各是多少，都当作了本金，可能还有没有还的。")

@@ -29,7 +29,14 @@ from generator._internal.flags.evidence.attached_invoices import (
 from generator._internal.flags.evidence.captions import names_bill
 from generator._internal.flags.flagged_rows import digest_with_parties, payment_cells
 from generator._internal.flags.income.households import household_payouts
-from generator._internal.flags.payments.likeness import NEIGHBOURS, PAY, marked_apart, marks_of, total_of
+from generator._internal.flags.payments.likeness import (
+    NEIGHBOURS,
+    PAY,
+    marked_apart,
+    marks_of,
+    same_payee,
+    total_of,
+)
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, without_covered
@@ -93,7 +100,7 @@ class ReceiptTwice(CountyRedFlag[TableReceipts]):
     title = N_("一张票据附在两处")
     question = N_("同一张票据为什么附在不止一笔上？")
     rule = N_(
-        "同一个票据文件附在两行上，不论哪个月、哪张表、哪个村。不算的：一张发票由同一个主体分几次付，各笔写明期次；"
+        "同一个票据文件附在两行上，不论哪个月、哪张表、哪个村。不算的：一张发票由同一个主体分几次付给同一家，各笔写明期次；"
         "同一张记账凭证拆成的几行；按期付款所附的合同；"
         "工程项目和它自己的付款。重新拍的照片是另一个文件，认不出来。"
         "读出了金额的电子发票，够付这几笔的不算；村和村之间按发票号码比。"
@@ -236,7 +243,7 @@ def _is_one_matter(books: Books, first: _Use, second: _Use) -> bool:
         return False
     if _STANDING.search(caption):
         return earlier.day.month != later.day.month or bool(marked_apart(ours, theirs))
-    if earlier.entity != later.entity:
+    if earlier.entity != later.entity or same_payee(books, earlier, later) is False:
         return False
     has_one_part = ("part" in marks_of(ours)) != ("part" in marks_of(theirs))
     return "part" in marked_apart(f"{ours}/{earlier.remark}", f"{theirs}/{later.remark}") or (

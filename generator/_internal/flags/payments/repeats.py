@@ -66,8 +66,8 @@ class PaidTwice(RedFlag):
     rule = N_(
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元，不论记在哪个主体、账户和类别。"
         "已经冲销的、收款方不同的，不算；至少三个月都这样成对发的，和只有备注写着不同月份或期次的，列为没有比对。"
-        "后来退回不到一半的，仍按原来的金额比。收款方只差「店」「经营部」这类字的，算同一家。"
-        "同一张发票够付这几笔的，不算。金额不含第一笔。"
+        "收款方不同、1000 元以上、又不是报酬或日常开支的，也列为没有比对。"
+        "后来退回不到一半的，仍按原来的金额比。同一张发票够付这几笔的，不算。金额不含第一笔。"
         "名称只差空格、括号、开头的地名或结尾的「店」「经营部」「公司」的，算同一个收款方；"
         "字号只差一个字的，和字号里有另一位收款人的名字的，当作不知道收款方。"
         "已经作为多付的工程款、重复使用的票据或发票提出的，并在那一条里问。"
@@ -81,6 +81,7 @@ class PaidTwice(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each set of such payments; the last of them comes first."""
         remarked: list[tuple[Row, Decimal]] = []
+        to_others: list[tuple[Row, Decimal | None]] = []
         paired: list[tuple[Row, Decimal]] = []
         for equal in books.once(equal_payments):
             same: dict[tuple[str, date], list[LedgerEntry]] = {}
@@ -88,7 +89,11 @@ class PaidTwice(RedFlag):
                 same.setdefault((plain(entry.summary), entry.day), []).append(entry)
             sets = {key: entries for key, entries in same.items() if len(entries) > 1}
             months = Counter(words for words, _month in {(words, day.month) for words, day in sets})
-            for first, *twins in (own for entries in sets.values() for own in _by_payee(books, entries)):
+            apart = [_by_payee(books, entries) for entries in sets.values()]
+            for (first,), *others in (one for one in apart if max(map(len, one)) == 1):
+                if rest := [own[0] for own in others if _is_striking(books, first, own[0])]:
+                    to_others += [(first.row, None), *((e.row, e.amount) for e in rest)]
+            for first, *twins in (own for payees in apart for own in payees):
                 if months[plain(first.summary)] >= REGULAR_MONTHS - 1:
                     paired += ((e.row, e.amount) for e in twins)
                     continue
@@ -111,6 +116,8 @@ class PaidTwice(RedFlag):
         yield from self.unproved(books, reason, remarked)
         reason = _("有的支出至少三个月都是同一天成对地付，看不出是不是付给不同的人。")
         yield from self.unproved(books, reason, paired)
+        reason = _("有的支出同一天、同样的摘要和金额，只是记下的收款方不同，无法核对。")
+        yield from self.unproved(books, reason, to_others)
 
 
 class PaidAgain(RedFlag):

@@ -29,7 +29,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _GRANT = affirmed(r"补助|奖补|专项|资金|拨款|财政|捐")
 _OWN = lazy_regex(r"集体|自筹|自有|村级|本村")
 _ANY_GRANT = lazy_regex(r"补助|奖补|拨款|财政|上级|中央|[省市县乡镇]级?|[局里]")
-_SECTION = lazy_regex(r"第?[一二三四五六七八九十\da-z东南西北中上下]+(?:标段?|段|期)")
+_SECTION = lazy_regex(r"第?[一二三四五六七八九十\da-z东南西北中上下]+(?:标段?|[组社]?段|期)")
 _ANY_WORK = lazy_regex(r"新建|改建|扩建|修建|维修|修缮|改造|整治|提升|安装|加固|硬化")
 
 
@@ -53,7 +53,7 @@ class SplitWorks(RedFlag):
         "名称只差一标段、东段、二期这类字的，施工单位不同也问；"
         "施工单位看不出是同一家、组别相同、名称有一半以上相同的（某条路的路基和路面），列为没有比对；"
         "名称也不像的，看不出是同一项。"
-        "同一单位做的，名称不像、又没有写着不同组别的，列为没有比对。"
+        "同一单位做的，名称不像、又没有写着不同组别的，和名称只差组别的，列为没有比对。"
     )
     why = N_("把一项工程拆成几项，就可以不招标，直接交给选好的人。")
     innocent = N_(
@@ -143,7 +143,7 @@ class SplitWorks(RedFlag):
             is_shared = len({firms[one.builder] for one in job}) > 1
             if is_shared and self._line(job, county_line) and not seen.issuperset(job):
                 yield from self.unproved(books, reason, [(one.row, _price(one)) for one in job])
-        reason = _("同一单位时间相近的几项工程合起来超过招标线；名称不像，看不出是不是在同一地点。")
+        reason = _("同一单位时间相近的几项工程合起来超过招标线；名称不像或组别不同，看不出是不是连在一起。")
         for job in (job for own in builders.values() for job in self._jobs(own, _may_be_in_one_place)):
             if self._line(job, county_line) and not seen.issuperset(job):
                 yield from self.unproved(books, reason, [(one.row, _price(one)) for one in job])
@@ -211,6 +211,8 @@ def _is_granted(books: Books, project: Project) -> bool:
 
 
 def _are_in_one_place(first: str, second: str) -> bool:
+    if _SECTION.sub("", plain(first)) == _SECTION.sub("", plain(second)):
+        return True
     if are_apart(first, second):
         return False
     if places_of(first) & places_of(second) or subject_of(first) == subject_of(second):
@@ -219,7 +221,7 @@ def _are_in_one_place(first: str, second: str) -> bool:
 
 
 def _may_be_in_one_place(first: str, second: str) -> bool:
-    return not are_apart(first, second)
+    return not are_apart(first, second) or subject_of(first) == subject_of(second)
 
 
 def _are_one_work(first: str, second: str) -> bool:

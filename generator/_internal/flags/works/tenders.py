@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
@@ -15,6 +16,7 @@ from generator._internal.checks.books.sameness import Sameness, own_trades, same
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import plain
 from generator._internal.flags.income.linked import all_links, likely_note, linked_entries
+from generator._internal.flags.meetings.uncounted_meetings import unexcused
 from generator._internal.flags.payments.nearby import between
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.flags.works.projects import Project, firm_name, offers_of, projects_of, side_of
@@ -28,13 +30,14 @@ from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NO_RIVAL = affirmed(r"[只仅]有?\s*[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
+_NO_RIVAL = affirmed(r"[只仅][^，,；;。]{0,20}?[一1]\s*家|流标|单一来源|不足\s*[三3]\s*家")
 _AGAIN = lazy_regex(r"(?:重新|另行|再次)(?:组织|公开)?(?:比选|招标|询价|采购|竞价)[^，,。仍]*(?:。|$)")
 _REPAIR = affirmed(r"抢险|抢修|排险|水毁|灾后|应急(?:修|处|加固)")
 _URGENT = affirmed(rf"{_REPAIR.pattern}|紧急|先行?(?:[开动施]工)")
 WITHDRAWN = affirmed(r"放弃|弃标|退出|递补|解除合同|取消[^，,；;。]*资格")
 _RENAMED = accomplished(r"更名|改名|名称变更|变更名称|原名")
 _REPLACED = affirmed(rf"{WITHDRAWN.pattern}|{_RENAMED.pattern}|改由|[更改]换施工")
+_CONDITION = lazy_regex("(?:^|[,;。])(?:如|若|假如|一旦)[^;。]*")
 _VOID = affirmed("废标|作废|无效|不合格|取消[^，,；;。]*资格")
 _OUTBID = lazy_regex(
     r"(?:[\W\d]|未?中[选标]人?|落选|合格|有效|[报出总]?价格?|[最较偏过太略次]?[高低贵长]于?|者得|不是|非"
@@ -55,6 +58,7 @@ class SoleValidOffer(RedFlag):
         "一次招标比选只有一家报价，或者其余各家都不合格、高于控制价。同一单位和它的分公司、项目部、一队、二分队的几份报价算一家。竞价、出租、出售，"
         "和中选价本身高于控制价的，不按控制价排除。别的有效报价都没有写钱数、或者单位名称和中选的相近的，列为没有比对。"
         "「原因」写着废标、无效的，算不合格；写着价钱、评分、工期以外的话的，列为没有比对。"
+        "「说明」里写着废标、放弃的，也列为没有比对。"
     )
     why = N_("找几家注定落选的来陪，或者不让别人知道，比选就只是走过场。")
     innocent = N_(
@@ -82,13 +86,14 @@ class SoleValidOffer(RedFlag):
             ]
             count = len(offers) or int(tender.number("报价家数") or 0)
             if (len({firm_name(one.text("单位")) for one in valid}) if offers else count) > 1:
-                if offers and not any(_is_rival(tender, one) for one in valid):
+                is_thinned = _VOID.search(tender.text("说明")) or WITHDRAWN.search(tender.text("说明"))
+                if is_thinned or (offers and not any(_is_rival(tender, one) for one in valid)):
                     doubtful.append((tender, price))
                 continue
             since = tender.resource.period.start - timedelta(90)
             if all(_AGAIN.search(one.words) for one in resolved_on(books, tender, price, _NO_RIVAL, since)):
                 message = _said_of_offers(tender, offers, valid).format(name=tender.text("项目"), count=count)
-                yield self.flag([tender, *offers], price, message)
+                yield self.flag([tender, *offers], price, message + unexcused(books, tender))
         reason = _(
             "有的比选，别的有效报价没有写钱数、另有落选的原因，或者名称和中选单位相近，不能肯定真有另一家。"
         )
@@ -172,7 +177,7 @@ class StartBeforeTender(RedFlag):
             yield self.flag(
                 [row, *rows],
                 price,
-                message + project.link_note + likely_note(is_guessed),
+                message + project.link_note + likely_note(is_guessed) + unexcused(books, row),
                 day=opened,
                 is_likely=project.is_likely or is_guessed,
             )
@@ -224,8 +229,8 @@ class BuilderNotWinner(RedFlag):
     )
     why = N_("借别人的资质中标，或者中标以后转手，真正做的人没有经过比选。")
     innocent = N_(
-        "中选单位放弃了，或者改了名。招标记录、会议记录写明了由谁接手的不提出；"
-        "没有写明由谁的列为没有比对，其中只写在备注里的，接手的要是另一家合格的报价单位，改名的要字号相同。"
+        "中选单位放弃了，或者改了名。会议记录这样写的不提出，只有招标记录写明由它接手的列为没有比对。"
+        "没有写明由谁、或者只写在备注里的也列为没有比对，但接手的要是另一家合格的报价单位，改名的要字号相同。"
     )
     look_at = N_("看合同上的章、收款账户，以及放弃中选的函或者改名的登记。")
     needs = ("projects", "tenders")
@@ -261,7 +266,7 @@ class BuilderNotWinner(RedFlag):
                     yield from self.unproved(books, reason, [(row, row.number("已付"))])
                 continue
             if (is_explained := _is_change_explained(books, project)) is None:
-                reason = _("施工单位不是中选单位；写着放弃或改名，但招标和会议记录里没有写明由这一家接手。")
+                reason = _("施工单位不是中选单位；写着放弃或改名，但没有读到可以印证的会议记录。")
                 yield from self.unproved(books, reason, [(row, row.number("合同价"))])
             elif not is_explained:
                 day = tenders[-1].day("开标日")
@@ -275,7 +280,7 @@ class BuilderNotWinner(RedFlag):
                 yield self.flag(
                     [row, tenders[-1]],
                     row.number("合同价") or tenders[-1].number("中选价"),
-                    message.format(name=project.name, day=day) + project.link_note,
+                    message.format(name=project.name, day=day) + project.link_note + unexcused(books, row),
                     day=row.day("开工日"),
                     is_dated=bool(row.day("开工日")),
                     is_likely=project.is_likely or bool(fits),
@@ -288,14 +293,17 @@ def _is_one_firm(builder: str, winner: str) -> bool:
 
 
 def _is_change_explained(books: Books, project: Project) -> bool | None:
-    """Return whether the records say that the winner withdrew or has a new name; None if only in part."""
+    """Return whether the records say that the winner withdrew or has a new name; None if no meeting does."""
     tender, builder = project.tenders[-1], firm_name(project.builder)
     offers = books.once(offers_of).get(tender.resource.path, [])
     recorded = "。".join([tender.text("说明"), *(offer.text("原因") for offer in offers)])
-    if _REPLACED.search(recorded) and builder in plain(recorded):
-        return True
     if resolved_on(books, project.row, project.row.number("合同价"), _REPLACED, tender.day("开标日")):
         return True
+    taken_over = rf"(?:由|为|给|第[二2]名)[^,;。]{{0,8}}{re.escape(builder)}"
+    taken_over += rf"|{re.escape(builder)}[^,;。]{{0,8}}(?:递补|接手|承建|原名)"
+    facts = _CONDITION.sub("", plain(recorded))
+    if _REPLACED.search(facts) and re.search(taken_over, facts):
+        return None
     said = recorded + project.row.text("备注") + project.builder.replace("（原", "原名")
     if WITHDRAWN.search(said) and any(
         offer.text("是否合格") == "合格" and same_party(builder, offer.text("单位")) for offer in offers

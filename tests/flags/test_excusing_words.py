@@ -1,0 +1,114 @@
+"""Words that only resemble an excuse let nothing pass unsaid, and a real one is not overlooked."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.flags.payments.receipts import ReceiptTwice
+from generator._internal.flags.payments.repeats import PaidTwice
+from generator._internal.flags.works.split_works import SplitWorks
+from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+from tests.support.flags.books import books_of, ledger, raised
+from tests.support.flags.entries import booked, said
+from tests.support.flags.officers import parties, roster
+from tests.support.flags.registers import meeting, table, tender
+
+ROAD = {
+    "项目": "三组道路硬化",
+    "施工单位": "华宇公司",
+    "预算": 132000,
+    "合同价": 126000,
+    "开工日": "2026-05-01",
+}
+RECEIPT = f"发票 sha256:{'a' * 64}"
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("华宇公司报名后放弃投标，由川水建筑队承建", "flag"),
+        ("如川水建筑队放弃中选，由华宇公司递补", "flag"),
+        ("远山公司放弃，川水建筑队和华宇公司参加开标", "flag"),
+        ("川水建筑队放弃中选，由华宇公司递补", "note"),
+    ],
+)
+def test_no_words_of_a_tender_let_another_builder_pass_unsaid(tmp_path, words, expected):
+    books = books_of(tmp_path, table("projects/2026", ROAD) | tender(说明=words))
+
+    assert said(BuilderNotWinner(), books) == [f"{expected} 126000"]
+
+
+def test_a_rival_whom_only_the_tenders_words_void_is_noted(tmp_path):
+    assert said(SoleValidOffer(), books_of(tmp_path, tender(说明="河口施工队按废标处理"))) == ["note 126000"]
+
+
+def _officers_road(root, resolution):
+    files = table("projects/2026", ROAD | {"施工单位": "甲青松"}) | tender("川水建筑队,126000,合格")
+    return books_of(root, files | roster() | meeting("2026-06-05", "三组道路硬化", resolution), private={})
+
+
+@pytest.mark.parametrize("rule", [SoleValidOffer, StartBeforeTender, BuilderNotWinner, OfficerBuilder])
+def test_a_flag_on_works_quotes_the_minutes_that_it_did_not_count(tmp_path, rule):
+    (flag,) = rule().find(_officers_road(tmp_path, "情况特殊，就这么办。"))
+
+    assert "就这么办" in flag.message
+
+
+@pytest.mark.parametrize(
+    ("rule", "words", "count"),
+    [
+        (SoleValidOffer, "两次公告仅川水建筑队一家报名，同意由该队承建。", 0),
+        (OfficerBuilder, "主任甲青松已申报并回避表决，同意由其承建。", 0),
+        (OfficerBuilder, "主任甲青松已申报并回避表决，同意由其他单位承建。", 1),
+    ],
+)
+def test_minutes_count_with_a_name_or_a_pronoun_among_their_words(tmp_path, rule, words, count):
+    assert len(raised(rule(), _officers_road(tmp_path, words))) == count
+
+
+def test_a_payment_to_somebody_else_settles_no_loan(tmp_path):
+    entries = "2026-03-05,孙建国借款,其他支出,,4200,孙建国", "2026-03-20,报销预支款,其他支出,,310,周桂芳"
+
+    assert said(OpenAdvance(), booked(tmp_path, {}, *entries)) == ["flag 4200"]
+
+
+@pytest.mark.parametrize(("other", "expected"), [("李文峰", "flag"), ("周桂芳", "note")])
+def test_one_purchase_paid_to_two_parties_on_one_day_is_named(tmp_path, other, expected):
+    entries = (f"2026-01-08,购打印机,办公费,,{paid}" for paid in ("2360.10,文峰电脑", f"2360,{other}"))
+
+    assert said(PaidTwice(), booked(tmp_path, {}, *entries)) == [f"{expected} 2360"]
+
+
+@pytest.mark.parametrize(("name", "expected"), [("环村路硬化（{}组段）", "flag"), ("{}组道路硬化", "note")])
+def test_one_work_that_is_split_by_groups_is_named(tmp_path, name, expected):
+    rows = (ROAD | {"项目": name.format(group), "合同价": 92000} for group in "四五")
+
+    assert said(SplitWorks(), books_of(tmp_path, table("projects/2026", *rows))) == [f"{expected} 184000"]
+
+
+@pytest.mark.parametrize(("guests", "count"), [("信访局领导", 1), ("群众工作部领导", 1), ("信访群众", 0)])
+def test_officials_are_guests_whatever_their_office_is_called(tmp_path, guests, count):
+    assert len(raised(Hospitality(), booked(tmp_path, {}, f"2026-06-21,接待{guests},办公费,,1590,"))) == count
+
+
+@pytest.mark.parametrize(("second", "count"), [("宏达建材", 0), ("顺风商贸", 1)])
+def test_instalments_share_a_receipt_only_if_they_share_the_payee(tmp_path, second, count):
+    files = ledger(
+        f"2026-01-05,购水泥首付款,维修养护,,3100,,{RECEIPT}",
+        f"2026-02-05,购水泥尾款,维修养护,,2200,,{RECEIPT}",
+    )
+    private = parties("2026-01-05,,3100,宏达建材,,", f"2026-02-05,,2200,{second},,")
+
+    assert len(raised(ReceiptTwice(), books_of(tmp_path, files, private=private))) == count
+
+
+def test_a_contract_for_a_pond_is_not_surely_that_of_the_field_beside_it(tmp_path):
+    files = table("resources/2026", {"名称": "二组鱼塘边菜地", "面积": 12, "发包": 12})
+    files |= table("contracts/2026", {"标的": "二组鱼塘", "承包方": "罗小平", "数量": 13, "计量单位": "亩"})
+    (note,) = LetWithoutContract().find(books_of(tmp_path, files))
+
+    assert "不能肯定" in note.reason
