@@ -633,7 +633,7 @@ def test_a_row_of_a_month_without_a_statement_is_only_a_likely_match(tmp_path):
     village = Village(tmp_path, *ENTRIES, "2026-02-02,买水泥,工程建设,,800.00")
 
     assert (village.left([*MOVES, ("2026-01-30", -800, "转账")]), village.marked()) == ([], [])
-    assert next(OnlyAtBank().find(village.books())).reason == "村集体有 1 个月没有对账单，没有比对"
+    assert next(OnlyAtBank().find(village.books())).reason == "村集体有 1 个月没有对账单，没有比对：2026-02"
 
 
 def test_an_empty_account_is_missed_until_it_is_said_to_be_closed(village):
@@ -875,3 +875,14 @@ def test_anothers_wages_that_went_to_an_officers_name_say_so(tmp_path, entry, am
     village = Village(tmp_path, f"2026-01-10,{entry},,3600.00")
 
     assert on_officers(village, [("2026-01-10", -3600, "工资@甲青松")]) == amounts
+
+
+def test_an_income_that_was_struck_out_later_is_not_said_to_have_reached_the_bank(tmp_path):
+    entries = "2026-01-10,收鱼塘款,其他收入,47060,", "2026-02-20,冲销1月10日鱼塘款,其他收入,-47060,"
+    village = Village(tmp_path, *entries, "2026-01-28,电费,水电费,,31", "2026-02-27,电费,水电费,,32")
+    moves = [("2026-01-28", -31, "电费@"), ("2026-02-27", -32, "电费@")]
+
+    results = village.bring(export(export_rows(OPENING, moves)), Override.WHOLE)
+
+    shown = "".join(sheets_text("xi", sheets_of(results, ())))
+    assert "2026-02-20 账上冲销，银行没有这一笔" in shown and "已对上" not in shown

@@ -396,3 +396,18 @@ def test_a_purchase_that_states_its_transfer_fee_is_not_called_a_fee(tmp_path):
     )
 
     assert not flags and not noted(notes, "only-at-bank")
+
+
+@pytest.mark.parametrize(
+    ("summary", "payee", "expected"),
+    [
+        ("付远东线缆有限公司200元、力源机电有限公司111元", "力源机电有限公司", [311]),
+        ("付水泥款", "力源公司", [311]),
+        ("付机电款", "力源公司", []),
+    ],
+)
+def test_an_invoice_speaks_neither_for_a_second_firm_nor_for_a_bare_name(tmp_path, summary, payee, expected):
+    entries = [f"2026-01-05,{summary},其他支出,,311,,{RECEIPT}"]
+    _flags, notes = looked_at(tmp_path, entries, payee=payee, seller="力源机电有限公司")
+
+    assert noted(notes, "invoice-other-seller") == expected

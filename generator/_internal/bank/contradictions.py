@@ -71,7 +71,7 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
             return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
         is_undone = any(BY_BANK.search(line.text) for line in bank)
         is_undone &= len({x.party for x in bank if x.party and not is_go_between(x.party)}) < 2
-        return "" if is_undone else N_("一出一进，账上都没有，看不出是银行冲正的")
+        return "" if is_undone else N_("一出一进，没有对到账上，看不出是银行冲正的")
     bank = [x for x in bank if not _is_banks_fee(x)] or bank
     for row in book:
         if reason := _unsupported(row, bank, is_alone=len(book) == 1):

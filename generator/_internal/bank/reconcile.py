@@ -30,7 +30,7 @@ class Outstanding(NamedTuple):
 
     ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
     An explanation holds up to the month for which it was given, unless the line ``is_settled``: cancelled by
-    other explained lines.
+    other explained lines. It ``is_undone`` if its whole match is on its own side.
     """
 
     line: Line
@@ -38,6 +38,7 @@ class Outstanding(NamedTuple):
     reference: str = ""
     explanation: Explanation | None = None
     is_settled: bool = False
+    is_undone: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -199,7 +200,8 @@ def _reconcile_run(
         ]
         for match in crossing:
             if later := tuple(line for line in match if line.day > month.end):
-                items += (Outstanding(x, later) for x in match if x.day <= month.end)
+                is_undone = len({bool(x.row) for x in match}) == 1
+                items += (Outstanding(x, later, is_undone=is_undone) for x in match if x.day <= month.end)
         items.sort(key=lambda item: item.line.day)
         start, end = month.start, month.end
         following = {s.account: s.opening for s in own if s.month == month.following}

@@ -220,7 +220,12 @@ def _said(said: Explanation | None) -> str:
 def _item(item: Outstanding, equal: Line | None) -> SheetItem:
     line, said = item.line, item.explanation
     if item.later:
-        state = _("{day} 已对上").format(day=max(other.day for other in item.later))
+        undone = (
+            _("{day} 账上冲销，银行没有这一笔") if line.row else _("{day} 在银行一出一进相抵，没有对到账上")
+        )
+        state = (undone if item.is_undone else _("{day} 已对上")).format(
+            day=max(other.day for other in item.later)
+        )
     elif said is not None:
         state = _said(said)
     elif equal is not None and (reason := contradiction((line, equal))):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import NamedTuple
@@ -333,6 +334,19 @@ def is_shown_seller(summary: str, payee: str, seller: str) -> bool | None:
     return all(
         any(may_be(one, seller) or may_be(legal_person(one), legal_person(seller)) for one in names)
         for names in sources
+    )
+
+
+def lacks_seller(summary: str, payee: str, sellers: Sequence[str]) -> bool:
+    """Return whether a row names a firm that none of ``sellers`` is shown to be, by its trade too."""
+    return any(
+        not any(
+            (is_same(name, one) and omitted_trade(name, one) in summary + payee)
+            or (not is_same(name, one) and is_shown_seller("", name, one))
+            for one in sellers
+        )
+        for names in _sources(summary, payee)
+        for name in names
     )
 
 

@@ -25,6 +25,7 @@ from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
+from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
 from generator._internal.model.period import Period
@@ -254,11 +255,14 @@ class OnlyAtBank(_BankFlag):
         """Yield a flag for each line, and one for a month's fees and interest."""
         seen = {(result.entity, result.month) for result in results}
         for entity, months in books.once(bank_ledger).items():
-            if count := sum(
-                (entity, p) not in seen and bool(m.opening or m.lines) for p, m in months.items()
+            if lacking := sorted(
+                p for p, m in months.items() if (entity, p) not in seen and (m.opening or m.lines)
             ):
-                reason = _("{entity}有 {count} 个月没有对账单，没有比对")
-                yield self.not_compared(books, reason.format(entity=translate_term(entity), count=count))
+                reason = _("{entity}有 {count} 个月没有对账单，没有比对：{months}")
+                reason = reason.format(
+                    entity=translate_term(entity), count=len(lacking), months=months_named(lacking)
+                )
+                yield self.not_compared(books, reason)
         yield from self._unconfirmed(books, results)
         reason = _("有的钱在银行收付以后，过了 {late} 天以上才记账；看不出是不是事后找的名目。")
         yield from self.unproved(
@@ -348,7 +352,9 @@ class OnlyAtBank(_BankFlag):
             yield self.on_matches(books, reason, own)
         at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
         undone: dict[str, list[Sequence[Line]]] = {}
-        reason = _("银行有一出一进，账上都没有；写着冲正或退汇，分不出是银行写的还是汇款人写的。")
+        reason = _(
+            "银行有一出一进，两笔相抵，没有拿来和账对；写着冲正或退汇，分不出是银行写的还是汇款人写的。"
+        )
         for match in (match for match in at_bank if match[0].account == match[-1].account):
             said, day, amount = _said_of_officer(books, match), match[0].day, size_of(match)
             if said and amount >= self.large_expense and day != match[-1].day:

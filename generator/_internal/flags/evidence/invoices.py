@@ -6,7 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.named_party import is_other_seller, is_shown_seller, is_unlike_in_full
+from generator._internal.checks.books.named_party import (
+    is_other_seller,
+    is_shown_seller,
+    is_unlike_in_full,
+    lacks_seller,
+)
 from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.parties import is_ours, may_be_ours, parties_of
 from generator._internal.checks.books.phrases.entry_parts import parts_of
@@ -110,7 +115,7 @@ class InvoiceOtherBuyer(RedFlag):
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
         "要整个名称都是才算本村：村名后面是人名、公司或养殖场的不是；看不出是不是的，列为没有比对。"
         "同名的村和社区，和只写了省、市而没有写县的，不一定是一家，也列为没有比对。"
-        "一年里同一个购买方算一条。"
+        "县名对得上的，不看它前面的省、市。一年里同一个购买方算一条。"
         "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
@@ -165,6 +170,7 @@ class InvoiceOtherSeller(RedFlag):
         "「晨光文具」这样以行业结尾的简称也算单位。列为没有比对的：简称和销售方只是相像的，"
         "账上名称的字依次都在销售方名称里的，收款方是个人或看不出是单位的，账上没有写收款方的，"
         "销售方的整个名称是税务、财政、银行这类代开、代收单位的。金额是这些发票的，不超过付的钱。"
+        "写了几家而有一家没有发票的，只写字号、账上没有它的行业的，也列为没有比对；只少写地名、「有限」的算同一家。"
     )
     why = N_("不能报的开支，可能换一个名目入账。")
     innocent = N_("附错了文件；账上写的是店名，发票上是登记的名称。")
@@ -189,8 +195,9 @@ class InvoiceOtherSeller(RedFlag):
                 message = message.format(number=others[0].short_number)
                 yield self.flag([entry.row], _share(entry, others), message, is_likely=True)
             else:
-                shown = {is_shown_seller(entry.summary, payee, i.seller) for i in one.invoices if i.seller}
-                if False in shown:
+                sellers = [i.seller for i in one.invoices if i.seller]
+                shown = {is_shown_seller(entry.summary, payee, seller) for seller in sellers}
+                if False in shown or (sellers and lacks_seller(entry.summary, payee, sellers)):
                     unsure.append((entry.row, entry.amount))
                 elif None in shown:
                     unnamed.append(one)
