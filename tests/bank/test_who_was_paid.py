@@ -411,3 +411,11 @@ def test_an_invoice_speaks_neither_for_a_second_firm_nor_for_a_bare_name(tmp_pat
     _flags, notes = looked_at(tmp_path, entries, payee=payee, seller="力源机电有限公司")
 
     assert noted(notes, "invoice-other-seller") == expected
+
+
+@pytest.mark.parametrize(("payee", "amounts"), [("陈一平、吴大山", [350]), ("陈一平等", [])])
+def test_an_officer_who_got_part_of_the_wages_of_named_others_is_asked_about(tmp_path, payee, amounts):
+    moves = [("2026-01-05", -350, f"工资@{OFFICER}"), ("2026-01-05", -12, "工资@陈一平")]
+    flags, _notes = looked_at(tmp_path, ["2026-01-05,保洁工资,环境卫生,,362"], moves, payee=payee)
+
+    assert [flag.amount for flag in flags.values()] == amounts

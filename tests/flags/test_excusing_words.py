@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.officers.own_interest import OfficerBuilder
+from generator._internal.flags.officers.taken_money import HandlerApproves
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.receipts import ReceiptTwice
@@ -112,3 +114,42 @@ def test_a_contract_for_a_pond_is_not_surely_that_of_the_field_beside_it(tmp_pat
     (note,) = LetWithoutContract().find(books_of(tmp_path, files))
 
     assert "不能肯定" in note.reason
+
+
+@pytest.mark.parametrize("word", ["红字更正", "冲销"])
+@pytest.mark.parametrize("payee", ["孙长河", ""])
+def test_a_bare_reversal_on_the_other_side_is_taken_off_or_named(tmp_path, word, payee):
+    entries = (
+        "2026-05-06,付孙长河借款,其他支出,,4500,孙长河",
+        "2026-06-01,收孙长河归还借款,其他收入,4500,,孙长河",
+    )
+    books = booked(tmp_path, {}, *entries, f"2026-06-30,{word},其他支出,,4500,{payee}")
+
+    assert (said(OpenAdvance(), books), len(books.netting.unsure)) == (
+        (["flag 4500"], 0) if payee else ([], 1)
+    )
+
+
+def test_a_payment_shortly_before_its_payee_took_office_is_noted(tmp_path):
+    posts = roster(
+        "村民委员会,主任,甲青松,2026-04-18", "村民委员会,委员,张建军,2026-05-09", published="2026-05-12"
+    )
+    books = booked(tmp_path, posts, "2026-05-06,挖机作业费,维修养护,,4800,张建军")
+
+    assert said(OfficerBuilder(), books) == ["note 4800"]
+
+
+def test_a_handler_who_signs_for_the_approver_is_noted(tmp_path):
+    private = parties("2026-05-06,,2380,五金店,王德贵,甲青松（王德贵代签）")
+    books = books_of(tmp_path, ledger("2026-05-06,购水泵,维修养护,,2380") | roster(), private=private)
+
+    assert said(HandlerApproves(), books) == ["note 2380"]
+
+
+def test_works_that_the_county_pays_directly_and_the_village_pays_too_are_noted(tmp_path):
+    cells = {"已付": 126000, "资金来源": "县财政补助", "备注": "钱由县财政直接付给施工队，不进村账"}
+    entry = "2026-08-10,付三组道路硬化工程款,工程建设,,126000,华宇公司"
+
+    assert said(ProjectOverpaid(), booked(tmp_path, table("projects/2026", ROAD | cells), entry)) == [
+        "note 126000"
+    ]

@@ -33,7 +33,7 @@ _PAID_IN = lazy_regex("^(?:库存)?现金(?:[缴送]?存|解)|^[存缴]入?现")
 BY_BANK = lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退票")
 _OF_BANK = lazy_regex("手续费|银行.{0,4}费|利息|结息")
 CHARGES = (LineKind.FEE, LineKind.INTEREST)
-NEAR_DAYS, _TRANSFER_FEE = 10, 200
+NEAR_DAYS, _CASH_DAYS, _TRANSFER_FEE = 10, 3, 200
 
 
 def contradiction(lines: Iterable[Line]) -> str:
@@ -68,6 +68,8 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
         return N_("只是正好等于期初的差额，银行的这一笔没有见到") if len(book) == 1 else ""
     if not book:
         if bank[0].account != bank[-1].account:
+            if len({party_of(x.party) for x in bank if x.party}) > 1:
+                return N_("两个账户一出一进，转给的和转来的不是同一个户名")
             return "" if any(x.party for x in bank) else N_("两个账户一出一进，银行没有给出对方")
         is_undone = any(BY_BANK.search(line.text) for line in bank)
         is_undone &= len({x.party for x in bank if x.party and not is_go_between(x.party)}) < 2
@@ -94,10 +96,14 @@ def is_shown(match: Sequence[Line]) -> bool:
         return all(row.kind in CHARGES for row in book)
     # A name proves neither each party's share, nor which account of the village it was.
     return len({line.party for line in paid}) == 1 and all(
-        _is_its_party(row, line.party) if line.outsider else _is_kept(row) and _is_cash(line)
+        _is_its_party(row, line.party) if line.outsider else _is_its_cash(row, line)
         for row in book
         for line in paid
     )
+
+
+def _is_its_cash(row: Line, line: Line) -> bool:
+    return _is_kept(row) and _is_cash(line) and abs((row.day - line.day).days) <= _CASH_DAYS
 
 
 def _is_its_party(row: Line, party: str) -> bool:
@@ -167,9 +173,11 @@ def _is_banks_fee(line: Line) -> bool:
 
 
 def _stays(row: Line, line: Line) -> bool:
-    """Return whether the bank shows cash or, where the row speaks of none, a body of the village."""
-    is_transfer = bool(line.party) and not (says_cash(row.text) or _DRAWN.search(row.text))
-    return _is_cash(line) or (not line.outsider and (is_transfer or _is_withdrawal(line)))
+    """Return whether both speak of cash, or neither does and the bank names a body of the village."""
+    is_in_cash = says_cash(row.text) or bool(_DRAWN.search(row.text))
+    if _is_cash(line) or (not line.outsider and _is_withdrawal(line)):
+        return is_in_cash or bool(re.search("[缴送]存|存入?银行", row.text))
+    return bool(line.party) and not (line.outsider or is_in_cash)
 
 
 def _is_cash(line: Line) -> bool:

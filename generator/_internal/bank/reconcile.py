@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import timedelta
 from decimal import Decimal
 from functools import cache
@@ -113,12 +113,14 @@ def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
         for month in sorted({statement.month for statement in own} & books.months):
             # With another account the balances begin anew.
             begins = any(s.month == month and s.opening and not _earlier(s, own) for s in own)
-            if runs and runs[-1][-1].following == month and not begins and not _lacking(runs[-1][-1], own):
+            begins |= bool(runs) and not {*_lacking(runs[-1][-1], own)} <= {*_lacking(month, own)}
+            if runs and runs[-1][-1].following == month and not begins:
                 runs[-1].append(month)
             else:
                 runs.append([month])
         for months in runs:
-            found += _reconcile_run(entity, months, own, ledger, files.explanations)
+            taken = {line for result in found for match in result.matches for line in match}
+            found += _reconcile_run(entity, months, own, ledger, files.explanations, taken)
     return sorted(found, key=lambda one: (one.month, one.entity))
 
 
@@ -168,17 +170,20 @@ def _reconcile_run(
     own: Sequence[Statement],
     ledger: Mapping[Period, LedgerMonth],
     explanations: Sequence[Explanation],
+    taken: Container[Line],
 ) -> Iterator[Reconciliation]:
+    """Yield those of consecutive ``months``; rows that earlier runs have ``taken`` stay theirs."""
     first, by_month = months[0], {month: tuple(s for s in own if s.month == month) for month in months}
     bank = [line for month in months for statement in by_month[month] for line in statement.lines]
-    book = [line for month in months for line in ledger[month].lines]
+    book = [line for month in months for line in ledger[month].lines if line not in taken]
     before = [
         x for p, month in ledger.items() if first.start - _EARLIER <= p.end < first.start for x in month.lines
     ]
     matching = Matching(bank, book)
     matching.match_near()
     gap = sum((statement.opening for statement in by_month[first]), ZERO) - ledger[first].opening
-    matching.match_opening(gap, first.start, before)
+    gap -= total([line for line in ledger[first].lines if line in taken])
+    matching.match_opening(gap, first.start, [line for line in before if line not in taken])
     matching.match_far()
     matching.match_ahead(ledger.get(months[-1].following, LedgerMonth()).lines)
     explained = {explanation.reference: explanation for explanation in explanations}

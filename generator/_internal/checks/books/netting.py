@@ -136,7 +136,9 @@ def _only_repeats(words: str, verb: str, summary: str) -> bool:
 def _is_correction(undo: LedgerEntry) -> bool:
     """Return whether ``undo`` must have an earlier entry, and cannot be money that moved by itself."""
     has_voucher = bool(reference_in(f"{undo.summary}/{undo.remark}", undo.day).vouchers)
-    return has_voucher or bool((_MISTAKE if undo.amount < 0 else _ADJUSTS).search(undo.summary))
+    return has_voucher or bool(
+        _CORRECTS.search(undo.summary) or (_MISTAKE if undo.amount < 0 else _ADJUSTS).search(undo.summary)
+    )
 
 
 @lru_cache(maxsize=8_192)
@@ -186,6 +188,8 @@ def _meant(
             (is_near and one.amount >= amount and bool(shared or is_then or cited & theirs))
             or (is_near and is_whole and (is_mistake or not words))
         )
+        if is_whole and not words and _CORRECTS.search(undo.summary) and payee(undo) and payee(one):
+            is_likely = is_likely or same_party(payee(undo), payee(one))
         if (
             not (is_sure or is_likely)
             or (theirs and not cited & theirs)

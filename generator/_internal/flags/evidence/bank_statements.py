@@ -3,37 +3,45 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
-from generator._internal.bank.bank_change import bank_folder
-from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
-from generator._internal.bank.contradictions import CHARGES, contradiction
-from generator._internal.bank.lines import BankError, Line, LineKind, Statement, size_of
+from generator._internal.bank.contradictions import CHARGES
+from generator._internal.bank.lines import BankError, Line, LineKind, size_of
 from generator._internal.bank.marks import standing_marks
-from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
-from generator._internal.checks.books.named_party import is_for_many
-from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.named_party import payees_named
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
-from generator._internal.flags.flagged_rows import flagged_row
+from generator._internal.flags.evidence.statement_lines import (
+    by_direction,
+    equal_to,
+    has_officer,
+    in_and_out,
+    is_due_to_officers,
+    is_next_month,
+    row_of,
+    said_of_equal,
+    said_of_next_month,
+    said_of_officer,
+    said_of_opposite,
+    statement_row,
+    unmatched_items,
+)
 from generator._internal.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
 from generator._internal.flags.unseen_records import months_named
 from generator._internal.messages import N_, _, translate_term
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, short_digest
+from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.period import Period
-from generator._internal.system.lazy_regex import lazy_regex
 
 _USUAL_DELAY = timedelta(days=15)
 _TWO_MONTHS = 62
-_WAGES = lazy_regex("工资|报酬|误工")
 
 
 class _BankFlag(RedFlag):
@@ -69,7 +77,7 @@ class _BankFlag(RedFlag):
         own = (x for x in result.outstanding if x.is_settled and x.line.day >= result.month.start)
         reason = _("有几笔只在银行或只在账上有，对账时有过说明，金额正好相抵；也可能是取走以后又存回。")
         items = [x for x in own if bool(x.line.row) == in_ledger]
-        amount = max(_in_and_out([x.line for x in items]))
+        amount = max(in_and_out([x.line for x in items]))
         return (note._replace(amount=amount) for note in self.let_pass(books, reason, items))
 
     def let_pass(self, books: Books, reason: str, items: Sequence[Outstanding]) -> Iterator[NotCompared]:
@@ -80,7 +88,7 @@ class _BankFlag(RedFlag):
         elif lines:
             days = _("、").join(map(str, sorted({line.day for line in lines})))
             total = sum((abs(line.amount) for line in lines), Decimal(0))
-            reason += _said_of_officer(books, lines) + _("见对账单上 {days} 的各笔。").format(days=days)
+            reason += said_of_officer(books, lines) + _("见对账单上 {days} 的各笔。").format(days=days)
             yield self.not_compared(books, reason, total)
 
     def on_matches(self, books: Books, reason: str, matches: Sequence[Sequence[Line]]) -> NotCompared:
@@ -113,120 +121,6 @@ def _is_overdue(books: Books, result: Reconciliation) -> bool:
     return not is_early or _is_wrongly_marked(books, result)
 
 
-def _unmatched(result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
-    own = (item for item in result.outstanding if item.line.day >= result.month.start)
-    return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
-
-
-def _left_over(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
-    """Return each entity's unmatched lines of all months, by amount."""
-    lines: dict[str, list[Line]] = {}
-    for result in books.once(reconciliations):
-        items = (*_unmatched(result, in_ledger=False), *_unmatched(result, in_ledger=True))
-        lines.setdefault(result.entity, []).extend(item.line for item in items)
-    return {entity: grouped(own, lambda line: line.amount) for entity, own in lines.items()}
-
-
-def _equal_to(books: Books, result: Reconciliation, line: Line) -> Line | None:
-    return nearest_equal(line, books.once(_left_over)[result.entity][line.amount])
-
-
-def _said_of_equal(line: Line, other: Line) -> str:
-    """Return that the other side has the amount of ``line``, and why that is no match."""
-    said = (
-        _("账上 {day} 有金额相同的一笔，但{reason}。")
-        if other.row
-        else _("对账单上 {day} 有金额相同的一笔，但{reason}。")
-    )
-    return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
-
-
-def _said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:
-    """Return that the bank moved the amount of ``line`` the other way too, if that is unmatched also."""
-    others = (x for x in books.once(_left_over)[result.entity].get(-line.amount, ()) if not x.row)
-    if (other := min(others, key=lambda x: abs(x.day - line.day), default=None)) is None:
-        return ""
-    said = _("对账单上 {day} 有金额相同、方向相反的一笔，也没有和账对上；看不出是不是同一笔钱的一出一进。")
-    return said.format(day=other.day)
-
-
-def _in_and_out(lines: Sequence[Line]) -> tuple[Decimal, Decimal]:
-    """Return how much ``lines`` brought in and how much they took out."""
-    return (
-        sum((x.amount for x in lines if x.amount > 0), Decimal(0)),
-        sum((-x.amount for x in lines if x.amount < 0), Decimal(0)),
-    )
-
-
-def _by_direction(lines: Sequence[Line]) -> str:
-    sums = zip((_("收入 {amount} 元"), _("支出 {amount} 元")), _in_and_out(lines), strict=True)
-    return _("，").join(said.format(amount=money(amount)) for said, amount in sums if amount)
-
-
-def _has_officer(books: Books, lines: Sequence[Line]) -> bool:
-    """Return whether the bank gives one of ``lines`` a party named like an officer of any time."""
-    return any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
-
-
-def _is_due_to_officers(books: Books, line: Line, match: Sequence[Line]) -> bool:
-    """Return whether a row of the ledger is officers' pay, or a payout in which one has his share."""
-    if line.row is None or not is_for_many(line.text):
-        return False
-    words = "，".join((line.row.role("category"), line.text, line.party))
-    if "干部" in words or officers_named(books, words, line.day):
-        return True
-    return not _WAGES.search(line.text) and len({x.party for x in match if not x.row}) > 1
-
-
-def _said_of_officer(books: Books, lines: Sequence[Line]) -> str:
-    said = _("对账单上的对方户名里，有和现任或曾任村干部相同的姓名；同名的不一定是本人。")
-    return said if _has_officer(books, lines) else ""
-
-
-def _row_of(books: Books, line: Line) -> FlaggedRow:
-    """Return where a line of either side stands."""
-    if line.row:
-        return flagged_row(line.row)
-    statements = (one for result in books.once(reconciliations) for one in result.statements)
-    own = (one for one in statements if one.account.number == line.account and line.day <= one.month.end)
-    return _statement_row(books, next(own), line)
-
-
-def _is_next_month(result: Reconciliation, line: Line | None) -> bool:
-    return line is not None and result.month.end < line.day <= result.month.following.end
-
-
-def _statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
-    """Return a line of a statement, or its balance, without the bank's words."""
-    cells = [("余额", f"{statement.closing:.2f}")]
-    if line is not None:
-        cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
-        cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
-    return FlaggedRow(
-        books.village.slug,
-        LEDGER,
-        statement.month.text,
-        books.config.display_path(bank_folder(books) / statement_name(statement)),
-        line.line if line else 0,
-        "",
-        _("{period} {what}").format(period=statement.month.title, what=_("银行对账单")),
-        short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
-        tuple(cells),
-    )
-
-
-def _next_month(books: Books, result: Reconciliation, line: Line) -> tuple[str, bool]:
-    """Return what the next month's ledger says of a line of the bank, and whether it may have booked it."""
-    following = result.month.following
-    if following not in books.months:
-        return _("下个月的账还没有公开，或有错暂不公开。"), False
-    is_compared = any((x.entity, x.month) == (result.entity, following) for x in books.once(reconciliations))
-    month = books.once(bank_ledger).get(result.entity, {}).get(following)
-    if month and not is_compared and any(row.amount == line.amount for row in month.lines):
-        return _("下个月的账上有金额相同的一笔，可能就是它；那个月的对账单还没有交来。"), True
-    return _("下个月的账上也没有对得上的。"), False
-
-
 class OnlyAtBank(_BankFlag):
     """The bank moved money that the ledger lacks."""
 
@@ -242,6 +136,7 @@ class OnlyAtBank(_BankFlag):
         "对账单没有对方户名，或者村里没有干部名册的，看不出来。"
         "银行收付 {late} 天以后才记账的，和账上最近三个月里每月不到 {petty} 元的手续费、利息，列为没有比对。"
         "写着冲正的一出一进，对方和村干部同名、不在同一天、又在 {large_expense} 元以上的，照样问。"
+        "账上写全了几个收款人，银行却还付给和村干部同名的人，又没有人确认的，也问。"
     )
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
     innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
@@ -272,11 +167,11 @@ class OnlyAtBank(_BankFlag):
             if _is_wrongly_marked(books, result):
                 reason = _("{month}现在对不平，网页上却还写着「已与银行对账」，请重新对账")
                 yield self.not_compared(books, reason.format(month=result.month.title))
-            if any(question.account and not question.explanation for question in result.questions):
+            if result.lacking or any(one.account and not one.explanation for one in result.questions):
                 reason = _("{month}还缺一个账户的对账单，没有比对")
                 yield self.not_compared(books, reason.format(month=result.month.title))
             yield from self.cancelled(books, result, in_ledger=False)
-            items = _unmatched(result, in_ledger=False)
+            items = unmatched_items(result, in_ledger=False)
             if not _is_overdue(books, result):
                 yield from self.pending(books, result, items)
                 continue
@@ -290,7 +185,7 @@ class OnlyAtBank(_BankFlag):
                 charges = []
             for group in filter(None, (*([item] for item in items if not is_charge[item]), charges)):
                 lines = [item.line for item in group]
-                amount = max(_in_and_out(lines))
+                amount = max(in_and_out(lines))
                 message = (
                     _("{entity}的账户 {month}有 {count} 笔手续费、利息，账上没有：{sums}。")
                     if group is charges
@@ -302,18 +197,21 @@ class OnlyAtBank(_BankFlag):
                     count=len(lines),
                     amount=money(amount),
                     side=side_of(lines[0]),
-                    sums=_by_direction(lines),
+                    sums=by_direction(lines),
                 )
-                said, is_likely = ("", False) if group is charges else _next_month(books, result, lines[0])
-                if equal := _equal_to(books, result, lines[0]):
-                    message += _said_of_equal(lines[0], equal)
+                said, is_likely = (
+                    ("", False) if group is charges else said_of_next_month(books, result, lines[0])
+                )
+                if equal := equal_to(books, result, lines[0]):
+                    message += said_of_equal(lines[0], equal)
                     message += _("请先问这两笔是不是一回事，钱实际给了谁、从谁来。")
                     lines.append(equal)
-                message += "" if _is_next_month(result, equal) else said
-                message += "" if group is charges else _said_of_opposite(books, result, lines[0])
-                message += _said_of_officer(books, lines)
+                message += "" if is_next_month(result, equal) else said
+                message += "" if group is charges else said_of_opposite(books, result, lines[0])
+                message += said_of_officer(books, lines)
+                message += _("这个月还缺一个账户的对账单。") if result.lacking else ""
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
-                rows = tuple(_row_of(books, line) for line in lines)
+                rows = tuple(row_of(books, line) for line in lines)
                 yield Flag(
                     self.name,
                     books.village.slug,
@@ -334,10 +232,28 @@ class OnlyAtBank(_BankFlag):
             if x.row and x.kind not in CHARGES and (x.day - item.line.day).days > self.late
         }
 
+    def _to_unnamed_officers(self, books: Books, matches: Iterable[Sequence[Line]]) -> Iterator[Flag]:
+        """Yield a flag for each row that lists all its payees, and of which the bank paid an officer too."""
+        for match in matches:
+            booked = [x for x in match if x.row]
+            if len(booked) != 1 or (row := booked[0].row) is None or "等" in (payee := booked[0].party):
+                continue
+            is_list = len(payees_named(payee)) > 1 and not is_due_to_officers(books, booked[0], booked)
+            paid = [x for x in match if x.amount < 0 and x.party not in payee and has_officer(books, [x])]
+            if is_list and paid:
+                amount = in_and_out(paid)[1]
+                message = _("账上 {day} 的一笔写着几个收款人，银行把其中 {amount} 元付给了没有写着的人。")
+                message = message.format(day=booked[0].day, amount=money(amount)) + said_of_officer(
+                    books, paid
+                )
+                flag = self.flag([row], amount, message, is_likely=True)
+                yield replace(flag, rows=(*flag.rows, *(row_of(books, x) for x in paid)))
+
     def _unconfirmed(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield notes on the matches that wait for a person's word, and on what a bank is said to undo."""
         questions = (one for result in results for one in result.questions if not one.explanation)
         doubts = dict(doubt for one in questions for doubt in one.doubts)
+        yield from self._to_unnamed_officers(books, doubts)
         for why in dict.fromkeys(doubts.values()):
             alike = [match for match in doubts if doubts[match] == why]
             reason = _("有 {count} 处和银行只是金额相同，还没有人确认，见调节表：{reason}。")
@@ -345,20 +261,23 @@ class OnlyAtBank(_BankFlag):
         if own := [
             match
             for match in dict.fromkeys((*doubts, *_unproved(results)))
-            if _has_officer(books, match)
-            and any(x.row and not _is_due_to_officers(books, x, match) for x in match)
+            if has_officer(books, match)
+            and any(x.row and not is_due_to_officers(books, x, match) for x in match)
         ]:
             reason = _("有的账只凭金额和银行对上，而对账单上的对方户名里有和现任或曾任村干部相同的姓名。")
             yield self.on_matches(books, reason, own)
-        at_bank = (match for match in _unproved(results) if not any(line.row for line in match))
+        at_bank = [match for match in _unproved(results) if not any(line.row for line in match)]
+        if moved := [match for match in at_bank if match[0].account != match[-1].account]:
+            reason = _("两个账户一出一进，没有对到账上，当作了它们之间的转账；看不出中间有没有经过别的账户。")
+            yield self.on_matches(books, reason, moved)
         undone: dict[str, list[Sequence[Line]]] = {}
         reason = _(
             "银行有一出一进，两笔相抵，没有拿来和账对；写着冲正或退汇，分不出是银行写的还是汇款人写的。"
         )
         for match in (match for match in at_bank if match[0].account == match[-1].account):
-            said, day, amount = _said_of_officer(books, match), match[0].day, size_of(match)
+            said, day, amount = said_of_officer(books, match), match[0].day, size_of(match)
             if said and amount >= self.large_expense and day != match[-1].day:
-                rows = tuple(_row_of(books, line) for line in match)
+                rows = tuple(row_of(books, line) for line in match)
                 yield Flag(
                     self.name,
                     books.village.slug,
@@ -397,14 +316,16 @@ class OnlyInLedger(_BankFlag):
 
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each row."""
-        seen = {(result.entity, result.month) for result in results}
+        seen = {(result.entity, result.month) for result in results if not result.lacking}
         for result in results:
             if result.lacking:
                 reason = _("{month}还缺一个账户的对账单，没有比对").format(month=result.month.title)
                 yield self.not_compared(books, reason)
+                reason = _("账上有的几笔，交来的对账单里没有；可能走的是还缺对账单的那个账户。")
+                yield from self.let_pass(books, reason, unmatched_items(result, in_ledger=True))
                 continue
             is_sure = (result.entity, result.month.following) in seen
-            unmatched = _unmatched(result, in_ledger=True)
+            unmatched = unmatched_items(result, in_ledger=True)
             items = [item for item in unmatched if is_sure or item.is_open]
             reason = _("账上有、银行没有的几笔，只有对账时的说明；下个月的对账单还没有交来，无法核对。")
             yield from self.let_pass(books, reason, [x for x in unmatched if not (is_sure or x.is_open)])
@@ -419,15 +340,15 @@ class OnlyInLedger(_BankFlag):
                     amount=money(abs(line.amount)),
                     side=side_of(line),
                 )
-                equal = _equal_to(books, result, line)
-                message += _said_of_equal(line, equal) + _said_of_officer(books, [equal]) if equal else ""
+                equal = equal_to(books, result, line)
+                message += said_of_equal(line, equal) + said_of_officer(books, [equal]) if equal else ""
                 if not is_sure:
                     message += _("下个月的对账单还没有交来，可能在那里。")
-                elif not _is_next_month(result, equal):
+                elif not is_next_month(result, equal):
                     message += _("下个月的对账单里也没有对得上的。")
                 if line.row is not None:
                     flag = self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
-                    yield replace(flag, rows=(*flag.rows, _row_of(books, equal))) if equal else flag
+                    yield replace(flag, rows=(*flag.rows, row_of(books, equal))) if equal else flag
         reason = _("有的收入记账以后，过了 {late} 天以上才到银行；看不出这期间钱在谁手里。")
         yield from self.let_pass(books, reason.format(late=self.late), list(self._banked_late(results)))
         if matches := [match for match in _unproved(results) if any(line.row for line in match)]:
@@ -471,7 +392,7 @@ class BankBalanceDiffers(_BankFlag):
                     bank=money(result.bank_balance),
                     amount=money(abs(result.difference)),
                 )
-                rows = tuple(_statement_row(books, statement) for statement in result.statements)
+                rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"
                 yield Flag(
                     self.name,

@@ -131,6 +131,10 @@ class ProjectOverpaid(RedFlag):
                     said = _("备注原话：「{words}」").format(words=quoted(books, remark, link.rows))
                     flag = replace(flag, message=flag.message + said + said_as_read(sums), is_likely=True)
                 yield flag
+            elif any(kinds.bypasses_ledger(books, one) for one in link.sums):
+                reason = _("工程表写着由别的单位直接支付，村里的账上却也付了钱，看不出是不是付了两次。")
+                paid = ((entry.row, entry.amount) for entry in link.all_entries)
+                yield from self.unproved(books, reason, [*((row, None) for row in link.rows), *paid])
             elif all(row.number("已付") is None and _price(row)[1] is None for row in link.rows):
                 reason = _("工程表没有写已付、合同价和结算价，不知道账上有没有多付。")
                 yield from self.unproved(

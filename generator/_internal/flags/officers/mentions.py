@@ -9,11 +9,13 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.minutes.meetings import Meeting
 from generator._internal.checks.books.officers import SUPERVISION, Officer, officers_named, officers_of
+from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.resolutions import said_on
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import names_matter, plain
 from generator._internal.checks.figures import money
+from generator._internal.flags.payments.likeness import PAY
 from generator._internal.flags.red_flag import RedFlag, title_of_rows
 from generator._internal.formats.cells.simplified import simplified
 from generator._internal.messages import _, translate_term
@@ -115,6 +117,16 @@ def within_names(
             reason + _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows])),
             total or None,
         )
+
+
+def paid_out_of_office(books: Books, least: Decimal) -> Iterator[tuple[Row, Decimal]]:
+    """Yield the payments, other than pay, to an officer's name within a year before or after his term."""
+    for entry in books.payments if officers_of(books) else ():
+        if entry.amount >= least and entry.category not in PAY and (payee := parties_of(books, entry).payee):
+            named = officers_named(books, payee, None)
+            is_near = any(max(one.start - entry.day, entry.day - one.end).days <= 366 for one in named)
+            if is_near and not mention_in(books, payee, entry.day, is_party=True):
+                yield entry.row, entry.amount
 
 
 def _harmless(_books: Books) -> set[str]:

@@ -28,6 +28,7 @@ from generator._internal.flags.officers.mentions import (
     is_voted,
     may_name_officer,
     mention_in,
+    paid_out_of_office,
     sum_by_table,
     within_names,
 )
@@ -78,6 +79,7 @@ class OfficerBuilder(RedFlag):
         "其中没有票据的列为没有比对。"
         "会议记录写明这件事交给这位干部的，不算；只说干部不得承揽、应当回避的，仍然要问。"
         "摘要写明只是经手、审批、验收的人，只凭字面就不算；上任一年以前的也不算。"
+        "按名册或选举记录那时不在任的不算；任期前后一年内、一笔不少于 {least} 元的付款，列为没有比对。"
         "两个字的姓名夹在更长的名称里、看不出是不是姓名的，列为没有比对。"
         "同一项工程后来的付款，跟着这项工程算；预支、暂借只算用于工程的，和垫付一样看。"
         "已经作为村干部的预支或欠款提出的，并在那一条里问。"
@@ -138,6 +140,10 @@ class OfficerBuilder(RedFlag):
         reason = _("有的慰问，收款人写的是村干部的职务，没有附票据，无法核对。")
         yield from self.unproved(books, reason, to_posts)
         yield from within_names(self, books, within, self.least)
+        reason = _(
+            "有的支出，收款人和不到一年以后上任、或者卸任不到一年的村干部同名；按记录那时不在任，没有算。"
+        )
+        yield from self.unproved(books, reason, list(paid_out_of_office(books, self.least)))
         asked = {job.row for jobs in found.values() for job in jobs}
         reason = _("有的工程的备注里有村干部的姓名或职务，看不出是不是由干部承揽。")
         yield from self.unproved(books, reason, [one for one in _remarked(books) if one[0] not in asked])

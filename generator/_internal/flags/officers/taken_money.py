@@ -229,6 +229,8 @@ def _has_second(books: Books, handlers: set[str], approvers: set[str], cell: str
     """Return whether an approver's ``cell`` plainly names somebody who is none of the ``handlers``."""
     others = [one for one in approvers if not any(one in name or name in one for name in handlers)]
     officers = books.once(_officers_names)
+    if any(f"{name}代" in plain(cell) for name in handlers):
+        return False
     if any(name in one and name not in handlers for one in others for name in officers):
         return True
     if _DITTO.search(cell) or any(name in plain(cell) for name in handlers):

@@ -1,0 +1,143 @@
+"""Says for a flag where an unmatched line stands, and what else the statements show of it."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Sequence
+from decimal import Decimal
+
+from generator._internal.bank.bank_change import bank_folder
+from generator._internal.bank.bank_files import statement_name
+from generator._internal.bank.bank_ledger import bank_ledger
+from generator._internal.bank.contradictions import contradiction
+from generator._internal.bank.lines import Line, Statement
+from generator._internal.bank.pair_lines import grouped, nearest_equal
+from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
+from generator._internal.checks.books.named_party import is_for_many
+from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.figures import money
+from generator._internal.flags.flagged_rows import flagged_row
+from generator._internal.messages import N_, _
+from generator._internal.model.flag import FlaggedRow, short_digest
+from generator._internal.system.lazy_regex import lazy_regex
+
+_WAGES = lazy_regex("工资|报酬|误工")
+
+
+def unmatched_items(result: Reconciliation, *, in_ledger: bool) -> list[Outstanding]:
+    """Return one side's lines of the month that nothing has matched or cancelled."""
+    own = (item for item in result.outstanding if item.line.day >= result.month.start)
+    return [item for item in own if not (item.later or item.is_settled) and bool(item.line.row) == in_ledger]
+
+
+def _left_over(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
+    """Return each entity's unmatched lines of all months, by amount."""
+    lines: dict[str, list[Line]] = {}
+    for result in books.once(reconciliations):
+        items = (*unmatched_items(result, in_ledger=False), *unmatched_items(result, in_ledger=True))
+        lines.setdefault(result.entity, []).extend(item.line for item in items)
+    return {entity: grouped(own, lambda line: line.amount) for entity, own in lines.items()}
+
+
+def equal_to(books: Books, result: Reconciliation, line: Line) -> Line | None:
+    """Return the other side's nearest unmatched line of the same amount."""
+    return nearest_equal(line, books.once(_left_over)[result.entity][line.amount])
+
+
+def said_of_equal(line: Line, other: Line) -> str:
+    """Return that the other side has the amount of ``line``, and why that is no match."""
+    said = (
+        _("账上 {day} 有金额相同的一笔，但{reason}。")
+        if other.row
+        else _("对账单上 {day} 有金额相同的一笔，但{reason}。")
+    )
+    return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
+
+
+def said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:
+    """Return that the bank moved the amount of ``line`` the other way too, if that is unmatched also."""
+    others = (x for x in books.once(_left_over)[result.entity].get(-line.amount, ()) if not x.row)
+    if (other := min(others, key=lambda x: abs(x.day - line.day), default=None)) is None:
+        return ""
+    said = _("对账单上 {day} 有金额相同、方向相反的一笔，也没有和账对上；看不出是不是同一笔钱的一出一进。")
+    return said.format(day=other.day)
+
+
+def in_and_out(lines: Sequence[Line]) -> tuple[Decimal, Decimal]:
+    """Return how much ``lines`` brought in and how much they took out."""
+    return (
+        sum((x.amount for x in lines if x.amount > 0), Decimal(0)),
+        sum((-x.amount for x in lines if x.amount < 0), Decimal(0)),
+    )
+
+
+def by_direction(lines: Sequence[Line]) -> str:
+    """Return in words what ``lines`` brought in and took out."""
+    sums = zip((_("收入 {amount} 元"), _("支出 {amount} 元")), in_and_out(lines), strict=True)
+    return _("，").join(said.format(amount=money(amount)) for said, amount in sums if amount)
+
+
+def has_officer(books: Books, lines: Sequence[Line]) -> bool:
+    """Return whether the bank gives one of ``lines`` a party named like an officer of any time."""
+    return any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
+
+
+def is_due_to_officers(books: Books, line: Line, match: Sequence[Line]) -> bool:
+    """Return whether a row of the ledger is officers' pay, or a payout in which one has his share."""
+    if line.row is None or not is_for_many(line.text):
+        return False
+    words = "，".join((line.row.role("category"), line.text, line.party))
+    if "干部" in words or officers_named(books, words, line.day):
+        return True
+    return not _WAGES.search(line.text) and len({x.party for x in match if not x.row}) > 1
+
+
+def said_of_officer(books: Books, lines: Sequence[Line]) -> str:
+    """Return the sentence that the bank names somebody like an officer, if it does."""
+    said = _("对账单上的对方户名里，有和现任或曾任村干部相同的姓名；同名的不一定是本人。")
+    return said if has_officer(books, lines) else ""
+
+
+def row_of(books: Books, line: Line) -> FlaggedRow:
+    """Return where a line of either side stands."""
+    if line.row:
+        return flagged_row(line.row)
+    statements = (one for result in books.once(reconciliations) for one in result.statements)
+    own = (one for one in statements if one.account.number == line.account and line.day <= one.month.end)
+    return statement_row(books, next(own), line)
+
+
+def is_next_month(result: Reconciliation, line: Line | None) -> bool:
+    """Return whether ``line`` is of the month after that of ``result``."""
+    return line is not None and result.month.end < line.day <= result.month.following.end
+
+
+def statement_row(books: Books, statement: Statement, line: Line | None = None) -> FlaggedRow:
+    """Return a line of a statement, or its balance, without the bank's words."""
+    cells = [("余额", f"{statement.closing:.2f}")]
+    if line is not None:
+        cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
+        cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
+    return FlaggedRow(
+        books.village.slug,
+        LEDGER,
+        statement.month.text,
+        books.config.display_path(bank_folder(books) / statement_name(statement)),
+        line.line if line else 0,
+        "",
+        _("{period} {what}").format(period=statement.month.title, what=_("银行对账单")),
+        short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
+        tuple(cells),
+    )
+
+
+def said_of_next_month(books: Books, result: Reconciliation, line: Line) -> tuple[str, bool]:
+    """Return what the next month's ledger says of a line of the bank, and whether it may have booked it."""
+    following = result.month.following
+    if following not in books.months:
+        return _("下个月的账还没有公开，或有错暂不公开。"), False
+    is_compared = any((x.entity, x.month) == (result.entity, following) for x in books.once(reconciliations))
+    month = books.once(bank_ledger).get(result.entity, {}).get(following)
+    if month and not is_compared and any(row.amount == line.amount for row in month.lines):
+        return _("下个月的账上有金额相同的一笔，可能就是它；那个月的对账单还没有交来。"), True
+    return _("下个月的账上也没有对得上的。"), False

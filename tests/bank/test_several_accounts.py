@@ -1,0 +1,47 @@
+"""A second account neither hides a line of the first, nor turns cash into a transfer."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.bank.lines import Override
+from generator._internal.bank.reconcile import reconciliations
+from generator._internal.flags.evidence.bank_statements import OnlyAtBank
+from tests.support.bank import export, export_rows
+from tests.support.flags.bank_village import OPENING, Village
+from tests.support.flags.books import raised
+
+OWN = "xi村股份经济合作社"
+
+
+def _bring(village, first, second):
+    village.bring(export(export_rows(OPENING - 9000, first)), Override.NEW_ACCOUNT, Override.WHOLE)
+    village.bring(export(export_rows(9000, second), number="9" * 12), Override.NEW_ACCOUNT, Override.WHOLE)
+    return village.books()
+
+
+@pytest.mark.parametrize("seen", ["2026-01-28", "2026-03-28"])
+def test_one_row_covers_one_line_though_another_account_lacks_statements(tmp_path, seen):
+    entries = ["2026-01-28,电费,水电费,,31", "2026-03-02,购水泥,维修养护,,4321", f"{seen},水费,水电费,,17"]
+    first = [("2026-01-28", -31, "电费@"), ("2026-02-27", -4321, "水泥"), ("2026-03-03", -4321, "水泥")]
+    books = _bring(Village(tmp_path, *entries, end="2026-04"), first, [(seen, -17, "水费@")])
+
+    assert [flag.split()[1] for flag in raised(OnlyAtBank(), books)] == ["4321.00"]
+
+
+@pytest.mark.parametrize(("summary", "doubts", "listed"), [("基本户转专户", 2, 0), ("提现后存现", 0, 2)])
+def test_cash_that_was_out_for_days_is_no_proved_transfer(tmp_path, summary, doubts, listed):
+    entries = f"2026-01-10,{summary},内部转账,,1500", f"2026-01-10,{summary},内部转账,1500,"
+    moves = [("2026-01-02", -1500, "现金支取@")], [("2026-01-19", 1500, "现金存入@")]
+    (result,) = reconciliations(_bring(Village(tmp_path, *entries, end="2026-01"), *moves))
+
+    assert (sum(len(one.doubts) for one in result.questions), len(result.unproved)) == (doubts, listed)
+
+
+@pytest.mark.parametrize(("payer", "is_marked"), [(OWN, True), ("xi村村民委员会", False)])
+def test_an_unbooked_transfer_between_accounts_is_named_beside_the_flags(tmp_path, payer, is_marked):
+    village = Village(tmp_path, end="2026-01")
+    books = _bring(village, [("2026-01-17", -3600, f"转账@{OWN}")], [("2026-01-19", 3600, f"转账@{payer}")])
+
+    assert [note.amount for note in OnlyAtBank().find(books)] == [3600]
+    assert bool(village.marked()) == is_marked
