@@ -6,7 +6,7 @@ import pytest
 
 from generator._internal.bank.lines import Override
 from generator._internal.bank.reconcile import reconciliations
-from generator._internal.flags.evidence.bank_statements import OnlyAtBank
+from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised
@@ -45,3 +45,12 @@ def test_an_unbooked_transfer_between_accounts_is_named_beside_the_flags(tmp_pat
 
     assert [note.amount for note in OnlyAtBank().find(books)] == [3600]
     assert bool(village.marked()) == is_marked
+
+
+def test_a_flag_on_the_balance_says_that_an_account_is_missing_and_which_side_has_less(tmp_path):
+    village = Village(tmp_path, "2026-01-28,电费,水电费,,31", "2026-02-27,水费,水电费,,17")
+    books = _bring(village, [("2026-01-28", -31, "电费@")], [("2026-02-27", -17, "水费@")])
+
+    flag = next(BankBalanceDiffers().find(books))
+
+    assert "还缺一个账户" in flag.message and "银行比账上少" in flag.message and flag.is_likely

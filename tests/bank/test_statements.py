@@ -835,7 +835,7 @@ def only_at_bank(village, *moves) -> list[str]:
 
 
 def test_unbooked_interest_and_fees_are_given_by_direction(village):
-    moves = ("2026-01-24", 900, "结息"), ("2026-01-25", -870, "手续费"), ("2026-01-26", -20, "手续费")
+    moves = ("2026-01-24", 900, "结息@"), ("2026-01-25", -870, "手续费@"), ("2026-01-26", -20, "手续费@")
     (message,) = only_at_bank(village, *moves)
 
     assert "收入 900.00 元" in message and "支出 890.00 元" in message and "1,790" not in message
@@ -848,7 +848,7 @@ def test_an_unbooked_payment_and_an_unbooked_receipt_of_one_amount_mention_each_
 
 
 def test_unbooked_interest_and_fees_weigh_as_much_as_the_larger_direction(village):
-    only_at_bank(village, ("2026-01-24", 900, "结息"), ("2026-01-25", -870, "手续费"))
+    only_at_bank(village, ("2026-01-24", 900, "结息@"), ("2026-01-25", -870, "手续费@"))
 
     assert [one.amount for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)] == [900]
 

@@ -419,3 +419,18 @@ def test_an_officer_who_got_part_of_the_wages_of_named_others_is_asked_about(tmp
     flags, _notes = looked_at(tmp_path, ["2026-01-05,保洁工资,环境卫生,,362"], moves, payee=payee)
 
     assert [flag.amount for flag in flags.values()] == amounts
+
+
+@pytest.mark.parametrize(
+    ("payer", "is_asked"), [("丰收米业有限公司", True), ("应付单位活期利息", False), ("", False)]
+)
+def test_interest_from_anybody_else_is_not_the_banks(tmp_path, payer, is_asked):
+    entries, moves = ["2026-01-21,银行存款利息,其他收入,9120,"], [("2026-01-21", 9120, f"利息@{payer}")]
+
+    assert bool(looked_at(tmp_path, entries, moves, payee="" if "应付" in payer else "农商行")[0]) == is_asked
+
+
+def test_unbooked_principal_and_payments_are_not_called_charges(tmp_path):
+    moves = [("2026-01-21", 58000, "还借款本金及利息@"), ("2026-01-22", -900, "手续费@周大海")]
+
+    assert "手续费、利息" not in looked_at(tmp_path, [], moves)[0]["only-at-bank"].message

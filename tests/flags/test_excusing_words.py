@@ -5,13 +5,15 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.officers.taken_money import HandlerApproves
 from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import ReceiptTwice
-from generator._internal.flags.payments.repeats import PaidTwice
+from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
 from tests.support.flags.books import books_of, ledger, raised
@@ -153,3 +155,47 @@ def test_works_that_the_county_pays_directly_and_the_village_pays_too_are_noted(
     assert said(ProjectOverpaid(), booked(tmp_path, table("projects/2026", ROAD | cells), entry)) == [
         "note 126000"
     ]
+
+
+def test_festival_money_counts_those_whose_term_starts_later_that_year(tmp_path):
+    posts = roster(
+        "村民委员会,主任,甲青松,2026-04-18", "村民委员会,委员,张建军,2026-05-09", published="2026-05-12"
+    )
+    entries = "2026-02-09,春节慰问金,其他支出,,900,甲青松", "2026-02-10,春节慰问金,其他支出,,900,张建军"
+
+    assert said(FestivalPayouts(), booked(tmp_path, posts, *entries)) == ["flag 1800"]
+
+
+@pytest.mark.parametrize("title", ["监委会主任", "合作社理事长"])
+def test_a_title_whose_holder_is_unknown_is_no_second_person(tmp_path, title):
+    private = parties(f"2026-05-06,,2380,五金店,周德明,{title}")
+    books = books_of(tmp_path, ledger("2026-05-06,购水泵,维修养护,,2380") | roster(), private=private)
+
+    assert said(HandlerApproves(), books) == ["note 2380"]
+
+
+def test_a_sum_that_goes_to_a_man_and_again_to_his_shop_is_noted(tmp_path):
+    entries = (
+        "2026-03-09,屋顶防水,维修养护,,4600,马永强",
+        "2026-04-10,办公楼补漏,其他支出,,4600,马永强防水经营部",
+    )
+
+    assert said(PaidAgain(), booked(tmp_path, {}, *entries)) == ["note 4600"]
+
+
+def test_a_tenant_whose_own_contracts_make_the_median_is_noted(tmp_path):
+    rents = [("孙长河", 1000)] * 5 + [("何大勇", 8000), ("罗小平", 8000)]
+    rows = ({"标的": f"{at}组鱼塘", "承包方": who, "年租金": rent} for at, (who, rent) in enumerate(rents, 1))
+
+    assert said(LowRent(), books_of(tmp_path, table("contracts/2026", *rows, 数量=10, 计量单位="亩"))) == [
+        "note 35000"
+    ]
+
+
+@pytest.mark.parametrize(("until", "count"), [("明年3月底前", 0), ("8月底前", 1)])
+def test_rent_may_be_put_off_until_before_a_day(tmp_path, until, count):
+    row = {"标的": "九组鱼塘", "承包方": "黄志强"}
+    files = table("contracts/2026", row, 约定付款日="2026-03-31", 本年应收=7200, 已收=0, 欠收=7200)
+    files |= meeting("2026-07-10", "欠租", f"同意九组鱼塘承包费7200元{until}再交。")
+
+    assert len(raised(UnpaidRent(), books_of(tmp_path, files))) == count

@@ -167,6 +167,14 @@ def _other_party(row: Line, bank: Sequence[Line]) -> str:
     return ""
 
 
+def is_others_charge(line: Line) -> bool:
+    """Return whether a line that is called a charge is more than a trifle to or from an outsider."""
+    is_internal = re.search("[利结]息|手续费", line.party)
+    return (
+        line.kind in CHARGES and abs(line.amount) > _TRANSFER_FEE and _is_paid_out(line) and not is_internal
+    )
+
+
 def _is_banks_fee(line: Line) -> bool:
     # Beside the fee for a transfer a bank may name its payee.
     return line.kind is LineKind.FEE and (-line.amount <= _TRANSFER_FEE or not _is_paid_out(line))

@@ -60,7 +60,7 @@ _WORDS = (
         LineKind.FEE,
         lazy_regex("手续费|工本费|账户(?:管理|维护)|年费|短信|收费|扣费|汇费|(?:网银|银行).{0,4}费"),
     ),
-    (LineKind.INTEREST, lazy_regex("利息|结息|入息")),
+    (LineKind.INTEREST, lazy_regex("^(?!.*(?:本[金息]|租|承包|[借货欠还]款)).*(?:利息|结息|入息)")),
     (
         LineKind.CASH,
         lazy_regex(f"{_CASH}|支取|备用金|(?<![a-z])atm"),

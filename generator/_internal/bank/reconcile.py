@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
-from generator._internal.bank.contradictions import doubt, is_shown
-from generator._internal.bank.lines import BankAccount, Line, Statement, total
+from generator._internal.bank.contradictions import doubt, is_others_charge, is_shown
+from generator._internal.bank.lines import BankAccount, Line, LineKind, Statement, total
 from generator._internal.bank.match_lines import Matching
 from generator._internal.bank.questions import Question, questions_of, references, settled
 from generator._internal.checks.books.named_party import firms_named, is_for_many, is_go_between
@@ -84,6 +84,11 @@ class Reconciliation(NamedTuple):
         return bank - self.ledger.closing - total(self.only(in_ledger=False))
 
     @property
+    def awaits_statement(self) -> bool:
+        """Return whether an account that is known has no statement of the month, and nobody said why."""
+        return bool(self.lacking) or any(x.account and not x.explanation for x in self.questions)
+
+    @property
     def explained(self) -> int:
         """Return how many lines, matches and missing statements rest on a person's word."""
         asked = sum(len(x.doubts) or 1 for x in self.questions if x.explanation)
@@ -139,6 +144,9 @@ def _name_outsiders(books: Books, statements: Sequence[Statement]) -> None:
     for line in (line for statement in statements for line in statement.lines):
         names = (line.party,) if line.party else () if is_for_many(line.text) else firms_named(line.text)
         line.outsider = next((name for name in names if not is_own(name)), "")
+        # Whoever pays may write 利息.
+        if line.kind is LineKind.INTEREST and is_others_charge(line):
+            line.kind = LineKind.PLAIN
 
 
 def _name_payees(books: Books, ledger: Mapping[Period, LedgerMonth]) -> None:

@@ -84,6 +84,14 @@ def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
     return [officer for officer in officers if day is None or officer.serves(day)]
 
 
+def may_be_in_office(books: Books, text: str, day: date) -> bool:
+    """Return whether ``text`` names an officer of ``day`` or the year after, who may have been re-elected."""
+    return any(
+        one.serves(day) or one.is_disputed(day) or 0 < (one.start - day).days <= 366
+        for one in officers_named(books, text, None)
+    )
+
+
 def holders_of(books: Books, title: str) -> list[Officer]:
     """Return the posts whose holders are addressed by ``title``; a deputy is, too."""
     return [officer for officer in officers_of(books) if title.replace("支书", "书记") in officer.post]

@@ -9,8 +9,8 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.bank.bank_ledger import bank_ledger
-from generator._internal.bank.contradictions import CHARGES
-from generator._internal.bank.lines import BankError, Line, LineKind, size_of
+from generator._internal.bank.contradictions import CHARGES, is_others_charge
+from generator._internal.bank.lines import BankError, Line, size_of
 from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
@@ -167,7 +167,7 @@ class OnlyAtBank(_BankFlag):
             if _is_wrongly_marked(books, result):
                 reason = _("{month}现在对不平，网页上却还写着「已与银行对账」，请重新对账")
                 yield self.not_compared(books, reason.format(month=result.month.title))
-            if result.lacking or any(one.account and not one.explanation for one in result.questions):
+            if result.awaits_statement:
                 reason = _("{month}还缺一个账户的对账单，没有比对")
                 yield self.not_compared(books, reason.format(month=result.month.title))
             yield from self.cancelled(books, result, in_ledger=False)
@@ -175,7 +175,9 @@ class OnlyAtBank(_BankFlag):
             if not _is_overdue(books, result):
                 yield from self.pending(books, result, items)
                 continue
-            is_charge = {item: item.line.kind in (LineKind.FEE, LineKind.INTEREST) for item in items}
+            is_charge = {
+                item: item.line.kind in CHARGES and not is_others_charge(item.line) for item in items
+            }
             charges = [item for item in items if is_charge[item]]
             is_recent = (books.last_day - result.month.end).days <= _TWO_MONTHS
             if is_recent and sum(abs(item.line.amount) for item in charges) < self.petty:
@@ -209,7 +211,7 @@ class OnlyAtBank(_BankFlag):
                 message += "" if is_next_month(result, equal) else said
                 message += "" if group is charges else said_of_opposite(books, result, lines[0])
                 message += said_of_officer(books, lines)
-                message += _("这个月还缺一个账户的对账单。") if result.lacking else ""
+                message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(row_of(books, line) for line in lines)
                 yield Flag(
@@ -342,6 +344,7 @@ class OnlyInLedger(_BankFlag):
                 )
                 equal = equal_to(books, result, line)
                 message += said_of_equal(line, equal) + said_of_officer(books, [equal]) if equal else ""
+                message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 if not is_sure:
                     message += _("下个月的对账单还没有交来，可能在那里。")
                 elif not is_next_month(result, equal):
@@ -392,6 +395,8 @@ class BankBalanceDiffers(_BankFlag):
                     bank=money(result.bank_balance),
                     amount=money(abs(result.difference)),
                 )
+                message += _("银行比账上少。") if result.difference < 0 else _("银行比账上多。")
+                message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"
                 yield Flag(
@@ -402,5 +407,6 @@ class BankBalanceDiffers(_BankFlag):
                     abs(result.difference),
                     message,
                     rows,
+                    is_likely=result.awaits_statement,
                     is_dated=False,
                 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from generator._internal.checks.books.named_party import is_business, is_office
-from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.officers import may_be_in_office
 from generator._internal.checks.books.parties import is_ours, parties_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
@@ -26,7 +26,7 @@ def not_to_households(red_flag: RedFlag, books: Books, paid: Iterable[LedgerEntr
         (entry.row, entry.amount)
         for entry in paid
         if (payee := parties_of(books, entry).payee)
-        and (is_business(payee) or is_office(payee) or officers_named(books, payee, entry.day))
+        and (is_business(payee) or is_office(payee) or may_be_in_office(books, payee, entry.day))
     ]
     reason = _(
         "有的钱算作了发到户的，记下的收款方却像是单位，或者和村干部同名；可能是代发或本人应得的，无法核对。"

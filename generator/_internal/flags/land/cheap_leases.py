@@ -15,8 +15,9 @@ from generator._internal.checks.books.negation import affirmed
 from generator._internal.checks.books.phrases.own_sums import clauses_of
 from generator._internal.checks.books.phrases.written_sums import sums_in
 from generator._internal.checks.books.readings import readings_of, take_readings
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import names_matter, plain, subject_of
+from generator._internal.checks.books.wording import names_matter, party_of, plain, subject_of
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.flags.flagged_rows import without_officers
@@ -263,6 +264,8 @@ class LowRent(CountyRedFlag[Rents]):
         yield from worded_rents(self, books, (x for x in _running(books) if not LongCheapLease().is_long(x)))
         for kind, priced in kinds.items():
             prices, is_known = self._beside(books, kind)
+            reason = _("同一个承包方的几份合同，租金都比别人的低很多；它们拉低了中位数，没有逐份提出。")
+            yield from self.unproved(books, reason, list(self._hidden_by_own(priced, prices)))
             for price, quantity, lease in priced:
                 usual = self._undercut(price, prices, [price], self.in_village)
                 if usual is None and not is_known:
@@ -276,6 +279,20 @@ class LowRent(CountyRedFlag[Rents]):
                     yield self._worded(
                         draft, message, kind, (price, quantity, usual or ZERO), len(prices) - 1
                     )
+
+    def _hidden_by_own(
+        self, priced: Sequence[tuple[Decimal, Decimal, Lease]], prices: Sequence[Decimal]
+    ) -> Iterator[tuple[Row, Decimal]]:
+        """Yield the contracts that are cheap only beside other tenants', each with what it brings in less."""
+        tenants: dict[str, list[tuple[Decimal, Decimal, Lease]]] = {}
+        for one in priced:
+            tenants.setdefault(party_of(one[2].row.text("承包方")), []).append(one)
+        for own in (own for own in tenants.values() if len(own) > 1):
+            usual = self._undercut(ZERO, prices, [one[0] for one in own], self.in_village) or ZERO
+            for price, quantity, lease in own:
+                is_low = price * 100 < usual * self.percent
+                if is_low and self._undercut(price, prices, [price], self.in_village) is None:
+                    yield lease.row, round((usual - price) * quantity, 2)
 
     def _has_odd_unit(self, books: Books, kind: tuple[str, str]) -> bool:
         """Return whether only their unit keeps those of ``kind`` from being compared in the village."""

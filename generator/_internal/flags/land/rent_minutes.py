@@ -31,12 +31,14 @@ from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
-DELAY = lazy_regex("缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|[后底]再[交缴]|减免|免[交收]")
+DELAY = lazy_regex(
+    "缓[交缴收到至]|延期|延[到至]|推迟|展期|宽限|分期[交缴还付]|[前后底]再[交缴]|减免|免[交收]"
+)
 DEFERRED = affirmed(DELAY.pattern)
 _LOWERED = affirmed("(?:[减降][低少]?|下调|调整)[为到至]")
 _ASKED = lazy_regex("申请|请求|要求|提出")
 _AGREED = affirmed("同意|批准|准予|允许|通过")
-_UNTIL = lazy_regex("(?:[缓延迟][交缴期]?[到至]|(?=[^,;。]{0,16}[后底]再[交缴]))([^,;。]+)")
+_UNTIL = lazy_regex("(?:[缓延迟][交缴期]?[到至]|(?=[^,;。]{0,16}[前后底]再[交缴]))([^,;。]+)")
 # Not 缓交三个月的租金, which is a share of the rent.
 _FOR_TERM = lazy_regex(
     r"(?:[缓延迟][交缴期收]?|展期|宽限)(?:(\d\d?|[一二两三四五六七八九十]{1,2})个月|半年"

@@ -186,7 +186,7 @@ class HandlerApproves(RedFlag):
     question = N_("这些支出除了经办的人，还有谁看过？")
     rule = N_(
         "一笔支出的审批人就是它的经办人，没有第二个人。同一个人一年里的合成一条；已经结清的预支不算。"
-        "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，只比字面。"
+        "「主任」「赵主任」按名册算作那一位干部；名册上没有或不止一位的，两格都是职务就比字面，否则列为没有比对。"
         "一格里含着另一格的名字、又没有名册上的第二个人的，写着「本人」「同上」的，和审批人看不出是谁的，列为没有比对。"
         "经办人或审批人空着的那几笔，列为没有比对。"
         "备注里写着「经手人：……」「审批人：……」的，也算记下了。"
@@ -235,7 +235,13 @@ def _has_second(books: Books, handlers: set[str], approvers: set[str], cell: str
         return True
     if _DITTO.search(cell) or any(name in plain(cell) for name in handlers):
         return False
-    return any(one[0] in SURNAMES or _TITLE.fullmatch(one) for one in others if not _VERDICT.match(one))
+    # A title whose holder is unknown may be the handler's own.
+    is_by_title = all(map(_TITLE.fullmatch, handlers))
+    return any(
+        is_by_title if _TITLE.fullmatch(one) else one[0] in SURNAMES
+        for one in others
+        if not _VERDICT.match(one)
+    )
 
 
 def _officers_names(books: Books) -> set[str]:

@@ -11,7 +11,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from generator._internal.checks.books.negation import affirmed
-from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.officers import may_be_in_office
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -178,6 +178,7 @@ class FestivalPayouts(RedFlag):
         "或者一笔按人头发的节日补贴、干部补贴。给老人、困难户、学生的，平时也照样发的，写明工数的，"
         "报酬表里列着或开会定过的，不算；过节费、辛苦费、购物卡总是算。"
         "发给谁、工数只看摘要的字面，不另行核对；写着工资、报酬的，和没有写给干部的慰问，一般也不算。"
+        "一年以内才上任的也当作干部，因为可能是连任。"
         "各在不同月份的几笔不算。和报酬表里的一行只是钱数相同的，列为没有比对。"
         "摘要写着干部、写了人数或每人多少，又写着节日或记在福利慰问的，不论发的是什么都算；"
         "其中写着培训、开会、出差、保险、体检、借款、经手、看望的不算；已经作为吃喝提出的，并在那一条里问。"
@@ -330,7 +331,7 @@ def _to_officers(books: Books, equal: Sequence[LedgerEntry]) -> list[LedgerEntry
         if not (_SPENT.search(one.summary) or _WORK_OR_WAGE.search(plain(one.summary)))
         and (
             POST.search(one.summary)
-            or officers_named(books, f"{one.summary}，{parties_of(books, one).payee}", one.day)
+            or may_be_in_office(books, f"{one.summary}，{parties_of(books, one).payee}", one.day)
         )
     ]
 
@@ -350,7 +351,7 @@ def _is_festival_money(books: Books, entry: LedgerEntry) -> bool:
         _FESTIVE_ALLOWANCE.search(entry.summary)
         or _PER_HEAD.search(payee)
         or POST.search(payee)
-        or officers_named(books, f"{entry.summary}，{payee}", entry.day)
+        or may_be_in_office(books, f"{entry.summary}，{payee}", entry.day)
     )
 
 

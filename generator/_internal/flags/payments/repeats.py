@@ -257,7 +257,7 @@ class PaidAgain(RedFlag):
                     if (
                         (later.day - earlier.day).days <= self.days
                         and later.category not in PAY
-                        and same_payee(books, earlier, later)
+                        and all(parties_of(books, one).payee for one in (earlier, later))
                         and _may_be_one(books, earlier, later)
                         and not are_alike(earlier.summary, later.summary)
                         and not marked_apart(earlier.summary, later.summary)
