@@ -331,8 +331,8 @@ def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_
     assert note.amount == 800 and "第 5 行" in note.reason
 
 
-@pytest.mark.parametrize(("day", "expected"), [("2026-02-04", []), ("2026-02-05", [48650])])
-def test_income_that_reached_the_bank_over_thirty_days_late_is_noted(tmp_path, day, expected):
+@pytest.mark.parametrize(("day", "expected"), [("2026-02-03", []), ("2026-02-04", [48650])])
+def test_income_that_reached_the_bank_thirty_days_late_is_noted(tmp_path, day, expected):
     village = Village(tmp_path, *ENTRIES, "2026-01-05,收山林承包款,发包收入,48650.00,")
     rows = export_rows(OPENING, [*MOVES, (day, 48650, "山林承包款")])
     village.bring(export(rows, "查询日期：2026-01-01 至 2026-02-28"))

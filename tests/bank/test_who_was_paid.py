@@ -434,3 +434,39 @@ def test_unbooked_principal_and_payments_are_not_called_charges(tmp_path):
     moves = [("2026-01-21", 58000, "还借款本金及利息@"), ("2026-01-22", -900, "手续费@周大海")]
 
     assert "手续费、利息" not in looked_at(tmp_path, [], moves)[0]["only-at-bank"].message
+
+
+@pytest.mark.parametrize("seller", ["示范县宏达建材有限公司", ""])
+def test_of_two_equal_lines_the_flag_is_on_the_unproved_one_or_names_both(tmp_path, seller):
+    moves = [("2026-01-15", -370, "付水泥款@金小龙"), ("2026-01-16", -370, "转账@示范县宏达建材有限公司")]
+    flags, _notes = looked_at(
+        tmp_path, [f"2026-01-15,付水泥款,维修养护,,370,,{RECEIPT}"], moves, seller=seller
+    )
+
+    flag = flags["only-at-bank"]
+    assert (flag.day.day, "也可能是那一笔" in flag.message) == ((15, False) if seller else (16, True))
+
+
+def test_an_income_that_took_just_thirty_days_to_the_bank_is_named(tmp_path):
+    entries, moves = ["2026-01-01,收鱼塘租金,其他收入,4523,"], [("2026-01-31", 4523, "鱼塘租金")]
+
+    assert noted(looked_at(tmp_path, entries, moves)[1], "only-in-ledger") == [4523]
+
+
+def test_a_transfer_that_was_under_way_for_weeks_waits_for_a_word(tmp_path):
+    entries, moves = ["2026-01-02,村委会转来,内部转账,8101,"], [("2026-01-30", 8101, "转账@xi村村民委员会")]
+
+    assert noted(looked_at(tmp_path, entries, moves)[1], "only-at-bank") == [8101]
+
+
+def test_invoices_on_a_whole_month_are_named_with_what_is_odd_in_them(tmp_path):
+    files = ledger(f"2026-01-05,购电脑,办公费,,4380,,{RECEIPT}", "2026-02-05,办公设备,办公费,,4290")
+    files["publications.csv"] = (
+        "项目,期间,次,类型,编制,审核,审核日,张贴起,张贴止,地点,说明,票据\n"
+        f"财务收支,2026-02,1,公开,报账员,村务监督委员会,2026-03-05,2026-03-08,2026-03-23,公开栏,,{RECEIPT}\n"
+    )
+    read = invoice_content({"a" * 64: (Invoice(NUMBER, total=Decimal(4380), buyer=OFFICER),)})
+    found = village_flags(books_of(tmp_path, files, private={"_invoices/a.csv": read.decode()}))
+
+    (note,) = (one for one in found.not_compared if "整张表" in one.reason)
+    assert note.amount == 4380 and "1 张的购买方" in note.reason and "1 张还附在" in note.reason

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.flags.evidence.captions import may_be_bill
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
@@ -110,8 +111,9 @@ def test_instalments_share_a_receipt_only_if_they_share_the_payee(tmp_path, seco
     assert len(raised(ReceiptTwice(), books_of(tmp_path, files, private=private))) == count
 
 
-def test_a_contract_for_a_pond_is_not_surely_that_of_the_field_beside_it(tmp_path):
-    files = table("resources/2026", {"名称": "二组鱼塘边菜地", "面积": 12, "发包": 12})
+@pytest.mark.parametrize("name", ["二组鱼塘边菜地", "二组下鱼塘", "二组黄泥沟鱼塘"])
+def test_a_contract_for_a_pond_is_not_surely_that_of_its_neighbour(tmp_path, name):
+    files = table("resources/2026", {"名称": name, "面积": 12, "发包": 12})
     files |= table("contracts/2026", {"标的": "二组鱼塘", "承包方": "罗小平", "数量": 13, "计量单位": "亩"})
     (note,) = LetWithoutContract().find(books_of(tmp_path, files))
 
@@ -199,3 +201,17 @@ def test_rent_may_be_put_off_until_before_a_day(tmp_path, until, count):
     files |= meeting("2026-07-10", "欠租", f"同意九组鱼塘承包费7200元{until}再交。")
 
     assert len(raised(UnpaidRent(), books_of(tmp_path, files))) == count
+
+
+def test_a_receipt_that_the_village_made_itself_is_no_bill():
+    assert [may_be_bill(one) for one in ("自制收据", "村里自开的收据", "收据")] == [False, False, True]
+
+
+def test_leave_to_pay_late_for_one_pond_does_not_cover_the_tenants_other(tmp_path):
+    rows = {"标的": "七组鱼塘"}, {"标的": "十组鱼塘"}
+    files = table(
+        "contracts/2026", *rows, 承包方="黄志强", 约定付款日="2026-03-31", 本年应收=800, 已收=0, 欠收=800
+    )
+    files |= meeting("2026-07-20", "七组鱼塘承包费", "同意黄志强缓交。")
+
+    assert raised(UnpaidRent(), books_of(tmp_path, files)) == ["contracts/2026:3 800.00"]

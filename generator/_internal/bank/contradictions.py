@@ -79,6 +79,8 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
         if reason := _unsupported(row, bank, is_alone=len(book) == 1):
             return reason
     row, line = book[0], bank[0]
+    if _is_kept(row) and abs((row.day - line.day).days) > NEAR_DAYS:
+        return N_("存取现金或内部转账，账上和银行相隔十天以上")
     if len(match) > 2 or not _is_unnamed(row) or are_alike(row.text, line.text):
         return ""
     if row.day > last_day:

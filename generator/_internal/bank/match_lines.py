@@ -48,6 +48,8 @@ class Matching:
             for wholes, lines in ((book, bank), (bank, book))
             for bond, _days in BONDS[:_STRONG_BONDS]
         ]
+        if billed := [row for row in book if row.sellers]:
+            self._take(pairs_by(bank, billed, _by_party, NEAR_DAYS))
         for key in (_by_words, _by_party, _by_amount_and_cash):
             self._take(pairs_by(bank, book, key, NEAR_DAYS, may_shift=may_shift))
         for _round in range(2):
@@ -195,7 +197,8 @@ def _by_words(line: Line) -> Hashable:
 
 
 def _by_party(line: Line) -> Hashable:
-    return (line.amount, party_of(line.party)) if line.party else None
+    party = line.party or next(iter(line.sellers), "")
+    return (line.amount, party_of(party)) if party else None
 
 
 def _reversed(lines: Sequence[Line], later: Sequence[Line], days: int) -> list[Pair]:

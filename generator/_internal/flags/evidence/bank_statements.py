@@ -15,7 +15,6 @@ from generator._internal.bank.marks import standing_marks
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.named_party import payees_named
-from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of
 from generator._internal.checks.figures import money
@@ -26,11 +25,13 @@ from generator._internal.flags.evidence.statement_lines import (
     in_and_out,
     is_due_to_officers,
     is_next_month,
+    late_rows,
     row_of,
     said_of_equal,
     said_of_next_month,
     said_of_officer,
     said_of_opposite,
+    said_of_twin,
     statement_row,
     unmatched_items,
 )
@@ -161,7 +162,7 @@ class OnlyAtBank(_BankFlag):
         yield from self._unconfirmed(books, results)
         reason = _("有的钱在银行收付以后，过了 {late} 天以上才记账；看不出是不是事后找的名目。")
         yield from self.unproved(
-            books, reason.format(late=self.late), list(self._booked_late(results).items())
+            books, reason.format(late=self.late), late_rows(results, self.late, at_bank=False)
         )
         for result in results:
             if _is_wrongly_marked(books, result):
@@ -210,7 +211,7 @@ class OnlyAtBank(_BankFlag):
                     lines.append(equal)
                 message += "" if is_next_month(result, equal) else said
                 message += "" if group is charges else said_of_opposite(books, result, lines[0])
-                message += said_of_officer(books, lines)
+                message += said_of_officer(books, lines) + said_of_twin(books, result, lines[0])
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(row_of(books, line) for line in lines)
@@ -224,15 +225,6 @@ class OnlyAtBank(_BankFlag):
                     rows,
                     is_likely,
                 )
-
-    def _booked_late(self, results: Sequence[Reconciliation]) -> dict[Row, Decimal]:
-        moved = (x for one in results for x in one.outstanding if not x.line.row)
-        return {
-            x.row: abs(x.amount)
-            for item in moved
-            for x in item.later
-            if x.row and x.kind not in CHARGES and (x.day - item.line.day).days > self.late
-        }
 
     def _to_unnamed_officers(self, books: Books, matches: Iterable[Sequence[Line]]) -> Iterator[Flag]:
         """Yield a flag for each row that lists all its payees, and of which the bank paid an officer too."""
@@ -349,24 +341,19 @@ class OnlyInLedger(_BankFlag):
                     message += _("下个月的对账单还没有交来，可能在那里。")
                 elif not is_next_month(result, equal):
                     message += _("下个月的对账单里也没有对得上的。")
+                message += said_of_twin(books, result, line)
                 if line.row is not None:
                     flag = self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
                     yield replace(flag, rows=(*flag.rows, row_of(books, equal))) if equal else flag
         reason = _("有的收入记账以后，过了 {late} 天以上才到银行；看不出这期间钱在谁手里。")
-        yield from self.let_pass(books, reason.format(late=self.late), list(self._banked_late(results)))
+        yield from self.unproved(
+            books, reason.format(late=self.late), late_rows(results, self.late, at_bank=True)
+        )
         if matches := [match for match in _unproved(results) if any(line.row for line in match)]:
             reason = _("有 {count} 处，共 {amount} 元，只凭金额和日期和银行对上，没有证实钱给了谁、从谁来。")
             reason = reason.format(count=len(matches), amount=money(sum(map(size_of, matches), Decimal(0))))
             # They show no trace, and must not outrank the notes that do.
             yield self.on_matches(books, reason, matches)._replace(amount=None)
-
-    def _banked_late(self, results: Sequence[Reconciliation]) -> Iterator[Outstanding]:
-        for result in results:
-            for item in result.outstanding:
-                line = item.line
-                is_income = line.row and line.amount > 0 and line.day >= result.month.start
-                if is_income and any(not x.row and (x.day - line.day).days > self.late for x in item.later):
-                    yield item
 
 
 class BankBalanceDiffers(_BankFlag):

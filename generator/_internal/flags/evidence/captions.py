@@ -7,7 +7,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 _BILL = lazy_regex("(?<![支传])票|收据|缴[款费][书单]|完税")
 _HANDWRITTEN = lazy_regex("[收领]条")
 _LACKING = lazy_regex(
-    r"白条|(?:无|没有?|未|不能|开不[出了]|缺)(?:法|开具?|取得|提供|正[式规])*(?:发?票|收据)"
+    r"白条|自[制开写填]的?(?:收据|票)|(?:无|没有?|未|不能|开不[出了]|缺)(?:法|开具?|取得|提供|正[式规])*(?:发?票|收据)"
     r"|(?:票据?|收据)(?:[遗丢]失|[待后]补|未[到开])"
 )
 _OTHER_PAPER = lazy_regex(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
@@ -18,6 +19,7 @@ from generator._internal.checks.books.phrases.entry_parts import parts_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
+from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.flags.evidence.attached_invoices import (
     Invoiced,
     has_bill,
@@ -30,6 +32,7 @@ from generator._internal.flags.red_flag import RedFlag
 from generator._internal.formats.invoices.invoice import FIELDS, Invoice, by_number, joined
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.table import ZERO
 
 _ON_BEHALF = affirmed("代[付缴交购垫]|垫[付支]")
 _PAID_BACK_WITHIN, _YEAR = 180, 365
@@ -115,7 +118,8 @@ class InvoiceOtherBuyer(RedFlag):
         "发票的购买方不是本村的村委会、集体经济组织、党组织或村民小组，或者是别的县、别的乡镇的同名村。"
         "要整个名称都是才算本村：村名后面是人名、公司或养殖场的不是；看不出是不是的，列为没有比对。"
         "同名的村和社区，和只写了省、市而没有写县的，不一定是一家，也列为没有比对。"
-        "县名对得上的，不看它前面的省、市。一年里同一个购买方算一条。"
+        "县名对得上的，不看它前面的省、市。同名的乡、镇、街道，同名的县、市、区，当作改过名的同一个地方。"
+        "一年里同一个购买方算一条。"
         "写明代付、前后半年内有同样金额的收入的不算。二维码里没有购买方，只有照片的不比。这两种都列为没有比对。"
     )
     why = N_("别的单位或个人的开支，可能拿到村里来报。")
@@ -128,6 +132,7 @@ class InvoiceOtherBuyer(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each other buyer and year, without its name: it may be a person's."""
         yield from _nameless(self, books, "buyer")
+        yield from _on_whole_tables(self, books)
         groups: dict[tuple[int, str], list[tuple[LedgerEntry, list[Invoice]]]] = {}
         paid_back: list[tuple[Row, Decimal]] = []
         unsure: list[tuple[Row, Decimal]] = []
@@ -206,6 +211,27 @@ class InvoiceOtherSeller(RedFlag):
         reason = _("附着发票的 {count} 笔、共 {amount} 元，账上看不出收款方，销售方没有比对")
         paid = sum((one.entry.amount for one in unnamed), Decimal(0))
         yield from unread_note(self, books, reason.format(count=len(unnamed), amount=money(paid)), unnamed)
+
+
+def _on_whole_tables(rule: RedFlag, books: Books) -> Iterator[NotCompared]:
+    """Yield a note for each period whose invoices stand on none of its rows; one rule says it for all."""
+    known, loose = books.once(read_invoices), dict[str, dict[str, Invoice]]()
+    on_rows = {(one.entry.row.resource.stem, i.number) for one in books.once(invoiced) for i in one.invoices}
+    for line in books.package.publications if known else ():
+        for invoice in (i for one in receipts_in(line.receipts) for i in known.get(one.sha256, ())):
+            if line.item == LEDGER and (line.stem, invoice.number) not in on_rows:
+                loose.setdefault(line.stem, {})[invoice.number] = invoice
+    uses = Counter([*(number for _stem, number in on_rows), *(x for own in loose.values() for x in own)])
+    for stem, own in loose.items():
+        reason = _("{period} 的账有 {count} 张发票附在整张表上，对不到哪一笔，金额、销售方和日期都没有比对。")
+        reason = reason.format(period=stem, count=len(own))
+        if count := sum(bool(i.buyer) and not is_ours(books, i.buyer) for i in own.values()):
+            reason += _("其中 {count} 张的购买方看不出是本村。").format(count=count)
+        if count := sum(uses[number] > 1 for number in own):
+            reason += _("其中 {count} 张还附在本村别的月份。").format(count=count)
+        yield rule.not_compared(
+            books, reason, sum((abs(i.total or ZERO) for i in own.values()), ZERO) or None
+        )
 
 
 def _nameless(rule: RedFlag, books: Books, name: str) -> Iterator[NotCompared]:

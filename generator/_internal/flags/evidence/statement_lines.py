@@ -8,12 +8,13 @@ from decimal import Decimal
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
-from generator._internal.bank.contradictions import contradiction
+from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS, contradiction, is_shown
 from generator._internal.bank.lines import Line, Statement
-from generator._internal.bank.pair_lines import grouped, nearest_equal
+from generator._internal.bank.pair_lines import days_apart, grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
@@ -52,6 +53,39 @@ def said_of_equal(line: Line, other: Line) -> str:
         else _("对账单上 {day} 有金额相同的一笔，但{reason}。")
     )
     return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
+
+
+def said_of_twin(books: Books, result: Reconciliation, line: Line) -> str:
+    """Return that an equal line of its own side was matched with what fits ``line`` as well."""
+    for pair in books.once(_pairs).get((result.entity, line.amount), ()):
+        twin, other = pair if bool(pair[0].row) == bool(line.row) else pair[::-1]
+        is_near = days_apart(line, other) <= NEAR_DAYS and not contradiction((line, other))
+        if is_near and is_shown((line, other)) >= is_shown(pair):
+            said = _("同一边 {day} 另有金额相同的一笔，当作对上了；多出来的也可能是那一笔，请一起看。")
+            return said.format(day=twin.day)
+    return ""
+
+
+def _pairs(books: Books) -> dict[tuple[str, Decimal], list[tuple[Line, ...]]]:
+    """Return the matches of one line with one row, by entity and amount."""
+    found: dict[tuple[str, Decimal], list[tuple[Line, ...]]] = {}
+    for result in books.once(reconciliations):
+        for match in result.matches:
+            if len(match) == 2 and bool(match[0].row) != bool(match[1].row):
+                found.setdefault((result.entity, match[0].amount), []).append(match)
+    return found
+
+
+def late_rows(results: Sequence[Reconciliation], days: int, *, at_bank: bool) -> list[tuple[Row, Decimal]]:
+    """Return the rows booked ``days`` or more after the bank's line, or the incomes that late ``at_bank``."""
+    found: dict[Row, Decimal] = {}
+    for match in (match for result in results for match in result.matches):
+        moved = [x.day for x in match if not x.row]
+        for x in match if moved else ():
+            gap = max(moved) - x.day if at_bank else x.day - min(moved)
+            if x.row and gap.days >= days and (x.amount > 0 if at_bank else x.kind not in CHARGES):
+                found[x.row] = abs(x.amount)
+    return list(found.items())
 
 
 def said_of_opposite(books: Books, result: Reconciliation, line: Line) -> str:

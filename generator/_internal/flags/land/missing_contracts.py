@@ -83,7 +83,8 @@ class LetWithoutContract(RedFlag):
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
-        "合同用了别的名字。一个名称包含另一个、备注里写了合同号的，都算有合同；只有字眼、面积或坐落相同的，列为没有比对；"
+        "合同用了别的名字。除去组别，一个名称包含另一个而面积也一样的，和备注里写了合同号的，都算有合同；"
+        "只有字眼、面积或坐落相同的，列为没有比对；"
         "按次出租的机器，账上有它的收入就不提出。"
     )
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
@@ -377,14 +378,20 @@ def _is_cited_for_other(thing: _Thing, lease: Lease) -> bool:
     return _is_linked(thing, lease) and _is_other_thing(thing, lease)
 
 
-def _is_named(thing: _Thing, lease: Lease) -> bool:
+def _is_within(thing: _Thing, lease: Lease) -> bool:
     short, long = sorted((subject_of(thing.name), subject_of(lease.name)), key=len)
+    return bool(short) and short in long and not are_apart(thing.name, lease.name)
+
+
+def _is_named(thing: _Thing, lease: Lease) -> bool:
     is_beside = bool(_BESIDE.search(thing.name)) != bool(_BESIDE.search(lease.name))
-    return bool(short) and short in long and not is_beside and not are_apart(thing.name, lease.name)
+    # A longer name may be that of a neighbour, unless the areas agree too.
+    is_as_large = subject_of(thing.name) == subject_of(lease.name) or thing.area == lease.area
+    return is_as_large and not is_beside and _is_within(thing, lease)
 
 
 def _is_alike(thing: _Thing, lease: Lease) -> bool:
-    return are_alike(thing.name, lease.name)
+    return are_alike(thing.name, lease.name) or _is_within(thing, lease)
 
 
 def _is_under_another_name(thing: _Thing, lease: Lease) -> bool:

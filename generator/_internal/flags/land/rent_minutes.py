@@ -21,6 +21,7 @@ from generator._internal.checks.books.wording import (
     are_apart,
     in_figures,
     pairs_of,
+    places_of,
     plain,
     share_named,
 )
@@ -189,6 +190,10 @@ def deferrals(books: Books, debts: Sequence[Debt], meeting: Meeting) -> dict[Deb
         meant = [debt for debt in debts if not are_apart(debt.name, text)]
         old = [debt for debt in meant if not _is_rent_of(debt, meeting.days[0].year)]
         meant = old if old and total_owed(old) in sums_in(passed) else meant
+    if any(places_of(debt.name) & places_of(text) for debt in meant) and not EVERYBODY.search(passed):
+        # A tenant's name does not extend the leave to what he rents elsewhere.
+        tenants = {debt.row.text("承包方") for debt in meant if not are_apart(debt.name, text)} - {""}
+        meant = [x for x in meant if not (are_apart(x.name, text) and x.row.text("承包方") in tenants)]
     meant = [debt for debt in meant if not _is_told_to_pay(debt, clauses_of(passed))]
     found = {}
     for debt in (one for one in meant if (one.row.day("签订日") or date.min) <= max(meeting.days)):

@@ -112,4 +112,6 @@ def undecided(books: Books, row: Row, about: str, amount: Decimal | None, day: d
 def unexcused(books: Books, row: Row) -> str:
     """Return the meetings on the thing of ``row``, in which no leave for what a flag asks about was read."""
     name = row.role("lead")
-    return uncounted(books, row, lambda text: names_matter(text, name), lambda _one: _("没有读到同意这样办"))
+    return uncounted(
+        books, row, lambda text: names_matter(text, name), lambda _one: _("没有读到对这里所问的一点表示同意")
+    )
