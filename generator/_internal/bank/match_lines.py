@@ -125,8 +125,9 @@ class Matching:
         """
         if not gap:
             return gap
-        cleared = [(-pair[0].amount, pair) for pair in pairs_by(self.bank, before, _by_amount, FAR_DAYS)]
-        late = [(x.amount, (x,)) for x in self.book if (x.day - first_day).days < NEAR_DAYS]
+        since = (line for line in self.bank if line.day >= first_day)
+        cleared = [(-pair[0].amount, pair) for pair in pairs_by(since, before, _by_amount, FAR_DAYS)]
+        late = [(x.amount, (x,)) for x in self.book if 0 <= (x.day - first_day).days < NEAR_DAYS]
         for claims in (cleared, [*cleared, *late]):
             if (chosen := _making([amount for amount, _lines in claims], gap)) is not None:
                 self._take(claims[at][1] for at in chosen)

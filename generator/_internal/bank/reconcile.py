@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
-from datetime import timedelta
+from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cache
 from typing import NamedTuple
@@ -11,8 +10,8 @@ from typing import NamedTuple
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
 from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
 from generator._internal.bank.contradictions import doubt, is_others_charge, is_shown
+from generator._internal.bank.coverage import Coverage
 from generator._internal.bank.lines import BankAccount, Line, LineKind, Statement, total
-from generator._internal.bank.match_lines import Matching
 from generator._internal.bank.questions import Question, questions_of, references, settled
 from generator._internal.checks.books.named_party import firms_named, is_for_many, is_go_between
 from generator._internal.checks.books.parties import is_ours, party_files
@@ -21,7 +20,6 @@ from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 from generator._internal.records.invoice_file import village_invoices
 
-_EARLIER = timedelta(days=59)
 _PAY_TABLES = ("cadre_pay", "subsidy", "distribution", "land_compensation", "welfare_list")
 
 
@@ -53,6 +51,7 @@ class Reconciliation(NamedTuple):
     if neither a statement's own figures nor the next one show that no line is missing there. ``unproved``
     are the matches that nobody is asked about, and that rest on amount and day alone. ``earlier`` are the
     ledger's rows of former months that match its lines. ``matches`` are all that have a line in it.
+    It ``follows_gap`` if a statement is missing between the first month and this.
     """
 
     entity: str
@@ -67,6 +66,7 @@ class Reconciliation(NamedTuple):
     unproved: tuple[tuple[Line, ...], ...] = ()
     earlier: tuple[Line, ...] = ()
     matches: tuple[tuple[Line, ...], ...] = ()
+    follows_gap: bool = False
 
     @property
     def bank_balance(self) -> Decimal:
@@ -114,29 +114,8 @@ def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
         own = sorted((s for s in files.statements if s.account.entity == entity), key=lambda s: s.month)
         ledger = books.once(bank_ledger).get(entity) or {month: LedgerMonth() for month in books.months}
         _name_payees(books, ledger)
-        runs: list[list[Period]] = []
-        for month in sorted({statement.month for statement in own} & books.months):
-            # With another account the balances begin anew.
-            begins = any(s.month == month and s.opening and not _earlier(s, own) for s in own)
-            begins |= bool(runs) and not {*_lacking(runs[-1][-1], own)} <= {*_lacking(month, own)}
-            if runs and runs[-1][-1].following == month and not begins:
-                runs[-1].append(month)
-            else:
-                runs.append([month])
-        for months in runs:
-            taken = {line for result in found for match in result.matches for line in match}
-            found += _reconcile_run(entity, months, own, ledger, files.explanations, taken)
+        found += _reconcile_entity(entity, Coverage(own, books.months), own, ledger, files.explanations)
     return sorted(found, key=lambda one: (one.month, one.entity))
-
-
-def _earlier(statement: Statement, own: Sequence[Statement]) -> bool:
-    return any(s.account == statement.account and s.month < statement.month for s in own)
-
-
-def _lacking(month: Period, own: Sequence[Statement]) -> tuple[BankAccount, ...]:
-    """Return the accounts that had money when last seen, and have no statement of ``month``."""
-    last = {statement.account: statement for statement in own if statement.month <= month}
-    return tuple(account for account, seen in last.items() if seen.month < month and seen.closing)
 
 
 def _name_outsiders(books: Books, statements: Sequence[Statement]) -> None:
@@ -172,28 +151,14 @@ def _pay_totals(books: Books) -> set[Decimal]:
     return {sum(column, ZERO) for column in columns if len(column) > 1}
 
 
-def _reconcile_run(
+def _reconcile_entity(
     entity: str,
-    months: Sequence[Period],
+    seen: Coverage,
     own: Sequence[Statement],
     ledger: Mapping[Period, LedgerMonth],
     explanations: Sequence[Explanation],
-    taken: Container[Line],
 ) -> Iterator[Reconciliation]:
-    """Yield those of consecutive ``months``; rows that earlier runs have ``taken`` stay theirs."""
-    first, by_month = months[0], {month: tuple(s for s in own if s.month == month) for month in months}
-    bank = [line for month in months for statement in by_month[month] for line in statement.lines]
-    book = [line for month in months for line in ledger[month].lines if line not in taken]
-    before = [
-        x for p, month in ledger.items() if first.start - _EARLIER <= p.end < first.start for x in month.lines
-    ]
-    matching = Matching(bank, book)
-    matching.match_near()
-    gap = sum((statement.opening for statement in by_month[first]), ZERO) - ledger[first].opening
-    gap -= total([line for line in ledger[first].lines if line in taken])
-    matching.match_opening(gap, first.start, [line for line in before if line not in taken])
-    matching.match_far()
-    matching.match_ahead(ledger.get(months[-1].following, LedgerMonth()).lines)
+    matching, by_month = seen.match(ledger), seen.statements
     explained = {explanation.reference: explanation for explanation in explanations}
     left = references(entity, [*matching.bank, *matching.book])
     # Each line's explanations, by the last month for which they hold.
@@ -201,15 +166,15 @@ def _reconcile_run(
     for name, explanation in explained.items():
         said.setdefault(name.partition("-")[0], {})[name.partition("-")[2]] = explanation
     cancelled = settled(line for line, name in left.items() if name in said)
-    doubts = [(match, reason) for match in matching.matches if (reason := doubt(match, months[-1].end))]
+    doubts = [(match, reason) for match in matching.matches if (reason := doubt(match, seen.last_day(match)))]
     doubted = {match for match, _why in doubts}
     unproved = {match for match in matching.matches if match not in doubted and not is_shown(match)}
     crossing = [m for m in matching.matches if len({(line.day.year, line.day.month) for line in m}) > 1]
-    for month in months:
+    for run, month in ((months, one) for months in seen.runs for one in months):
         items = [
             _unmatched(line, name, month, said.get(name, {}), is_settled=line in cancelled)
             for line, name in left.items()
-            if line.day <= month.end
+            if line.day <= month.end and seen.is_carried(line, run)
         ]
         for match in crossing:
             if later := tuple(line for line in match if line.day > month.end):
@@ -227,7 +192,7 @@ def _reconcile_run(
             by_month[month],
             ledger[month],
             tuple(items),
-            _lacking(month, own),
+            seen.lacking(month),
             sum(gaps, ZERO),
             tuple(questions_of(month, own, asked, explained)),
             any(s.has_open_end and s.account not in following for s in by_month[month]),
@@ -236,6 +201,7 @@ def _reconcile_run(
                 x for m in crossing if any(y.day >= start for y in m) for x in m if x.row and x.day < start
             ),
             own_matches,
+            run is not seen.runs[0],
         )
 
 

@@ -310,7 +310,7 @@ class OnlyInLedger(_BankFlag):
 
     def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each row."""
-        seen = {(result.entity, result.month) for result in results if not result.lacking}
+        seen = {(result.entity, result.month) for result in results if not result.awaits_statement}
         for result in results:
             if result.lacking:
                 reason = _("{month}还缺一个账户的对账单，没有比对").format(month=result.month.title)
@@ -384,6 +384,8 @@ class BankBalanceDiffers(_BankFlag):
                 )
                 message += _("银行比账上少。") if result.difference < 0 else _("银行比账上多。")
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
+                if result.follows_gap:
+                    message += _("此前有的对账单没有交来，差额可能出在那里，也可能和那时的疑点是同一笔钱。")
                 rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"
                 yield Flag(
@@ -394,6 +396,6 @@ class BankBalanceDiffers(_BankFlag):
                     abs(result.difference),
                     message,
                     rows,
-                    is_likely=result.awaits_statement,
+                    is_likely=result.awaits_statement or result.follows_gap,
                     is_dated=False,
                 )
