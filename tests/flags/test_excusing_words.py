@@ -5,18 +5,23 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.flags.evidence.captions import may_be_bill
+from generator._internal.flags.find_flags import village_flags
+from generator._internal.flags.income.other_hands import names_other_hands
 from generator._internal.flags.income.overpaid import ProjectOverpaid
 from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.officers.taken_money import HandlerApproves
+from generator._internal.flags.payments.cash import CashAboveLimit
 from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.flags.payments.receipts import ReceiptTwice
+from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import parties, roster
@@ -114,7 +119,7 @@ def test_instalments_share_a_receipt_only_if_they_share_the_payee(tmp_path, seco
 @pytest.mark.parametrize("name", ["二组鱼塘边菜地", "二组下鱼塘", "二组黄泥沟鱼塘"])
 def test_a_contract_for_a_pond_is_not_surely_that_of_its_neighbour(tmp_path, name):
     files = table("resources/2026", {"名称": name, "面积": 12, "发包": 12})
-    files |= table("contracts/2026", {"标的": "二组鱼塘", "承包方": "罗小平", "数量": 13, "计量单位": "亩"})
+    files |= table("contracts/2026", {"标的": "二组鱼塘", "承包方": "罗小平", "数量": 12, "计量单位": "亩"})
     (note,) = LetWithoutContract().find(books_of(tmp_path, files))
 
     assert "不能肯定" in note.reason
@@ -215,3 +220,62 @@ def test_leave_to_pay_late_for_one_pond_does_not_cover_the_tenants_other(tmp_pat
     files |= meeting("2026-07-20", "七组鱼塘承包费", "同意黄志强缓交。")
 
     assert raised(UnpaidRent(), books_of(tmp_path, files)) == ["contracts/2026:3 800.00"]
+
+
+@pytest.mark.parametrize(("verb", "is_asked"), [("不同意", True), ("同意", False)])
+def test_a_meeting_on_a_cheap_lease_counts_or_is_quoted(tmp_path, verb, is_asked):
+    rents = {"一": 8000, "二": 8000, "三": 3000}
+    rows = ({"标的": f"{at}组鱼塘", "承包方": f"曹{at}", "年租金": rent} for at, rent in rents.items())
+    files = table("contracts/2026", *rows, 数量=10, 计量单位="亩", 签订日="2026-05-20")
+    files |= meeting("2026-05-15", "鱼塘发包", f"{verb}三组鱼塘按每亩300元发包给曹三。")
+
+    (found,) = LowRent().examine(books_of(tmp_path, files))
+
+    assert isinstance(found, Flag) == is_asked and f"{verb}三组鱼塘" in repr(found)
+
+
+def test_a_flag_on_a_loan_quotes_the_meeting_that_refused_it(tmp_path):
+    files = meeting("2026-03-01", "养殖场借款", "不同意借给养殖场4200元。")
+    (flag,) = village_flags(booked(tmp_path, files, "2026-03-05,借给养殖场,其他支出,,4200,")).flags
+
+    assert "不同意借给养殖场" in flag.message
+
+
+@pytest.mark.parametrize(("who", "count"), [("施工方自行", 1), ("村集体", 0)])
+def test_an_addition_at_the_builders_cost_allows_no_higher_price(tmp_path, who, count):
+    files = table("projects/2026", ROAD | {"结算价": 149000})
+    files |= meeting("2026-07-10", "三组道路硬化变更", f"同意三组道路硬化增加排水沟，费用由{who}承担。")
+
+    assert len(raised(SettlementAboveContract(), books_of(tmp_path, files))) == count
+
+
+@pytest.mark.parametrize("remark", ["款未到", "暂挂账", "钱还没收到", "以欠条入账"])
+def test_an_income_that_has_not_come_is_seen_in_other_words(tmp_path, remark):
+    (entry,) = books_of(tmp_path, ledger(f"2026-06-05,鱼塘承包费,发包收入,11200,,{remark}")).incomes
+
+    assert names_other_hands(entry)
+
+
+def test_a_purchase_needs_a_receipt_though_it_has_the_word_for_wages(tmp_path):
+    backed = (f"2026-01-1{at},购物{at},办公费,,90{at},,发票 sha256:{str(at) * 64}" for at in range(3))
+    books = books_of(tmp_path, ledger("2026-01-05,购工资表、保洁工具,办公费,,3140", *backed))
+
+    assert said(NoReceipt(), books) == ["flag 3140"]
+
+
+def test_cash_that_is_banked_and_drawn_again_on_one_day_stays_above_the_limit(tmp_path):
+    rows = [("08-03", "期初", "", "", 0), ("08-03", "内部转账", 30000, "", 30000)]
+    rows += [
+        ("08-05", "内部转账", "", 30000, 0),
+        ("08-05", "内部转账", 30000, "", 30000),
+        ("08-10", "内部转账", "", 30000, 0),
+    ]
+    lines = (
+        f"00{at},2026-{day},,{kind},村集体,现金,{kind},{got},{paid},{left},,".replace("30000", "30000.00")
+        for at, (day, kind, got, paid, left) in enumerate(rows, 1)
+    )
+    files = {
+        "finance/2026-08.csv": "\n".join((ledger()["finance/2026-08.csv"].partition("\n")[0], *lines, ""))
+    }
+
+    assert said(CashAboveLimit(), books_of(tmp_path, files)) == ["flag 30000"]

@@ -97,7 +97,7 @@ _ADDITIONS: tuple[tuple[Callable[[Flag, Books], Flag], tuple[type[RedFlag], ...]
     (with_payees_compared, (PaidTwice, PaidAgain, MeetingOnOtherMatter, OpenAdvance)),
     (with_others_returns, (OpenAdvance, OfficerDebtor)),
     (with_officer_as_party, (OfficerDebtor, OfficerBuilder, OfficerTenant, FestivalPayouts)),
-    (with_meetings, _ON_DECISIONS),
+    (with_meetings, (*_ON_DECISIONS, OpenAdvance, OfficerDebtor)),
 )
 _SENTENCE = lazy_regex(r"(?:「[^」]*」|[^。])+?(?:。|\. |$)")
 # What the items that red flags need are called, for a county that has no schema for one.

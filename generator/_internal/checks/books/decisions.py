@@ -318,7 +318,9 @@ def _has_decided(
         return None
     matter = matter_of(about)
     share, whole = share_named(matter, text), share_named(about, text)
-    is_clear = share >= 0.7 and (is_named or round(whole * len(subject_of(about))) >= 4)
+    # A group has few things of a kind, and many payments.
+    is_placed = amount is None and bool(places_of(about) & places_of(text))
+    is_clear = share >= 0.7 and (is_named or is_placed or round(whole * len(subject_of(about))) >= 4)
     if is_clear or amount in sums_in(text):
         return DecisionState.DECIDED
     # The last word of a Chinese phrase is its head: 路灯 in 太阳能路灯.

@@ -17,7 +17,8 @@ from generator._internal.model.flag import NotCompared
 from generator._internal.system.lazy_regex import lazy_regex
 
 _OTHER_HANDS = lazy_regex(
-    "暂存|寄存|代为?(?:[管领收存]|保管)|[个私]人(?:银行)?(?:账[户号]|卡|存折|微信|支付宝)|[未没]有?到[账帐]"
+    "暂存|寄存|代为?(?:[管领收存]|保管)|[个私]人(?:银行)?(?:账[户号]|卡|存折|微信|支付宝)"
+    "|[未没]有?(?:到(?!期)|收到|入[账帐])|挂[账帐]|[欠白]条"
 )
 
 

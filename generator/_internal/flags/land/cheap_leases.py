@@ -39,6 +39,7 @@ from generator._internal.flags.land.named_areas import with_named_areas
 from generator._internal.flags.land.worded_rents import BESIDE_RENT, worded_rents
 from generator._internal.flags.meetings.uncounted_meetings import undecided
 from generator._internal.flags.red_flag import CountyRedFlag, RedFlag, title_of_rows
+from generator._internal.flags.sequels import with_quoted_meetings
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.model.table import ZERO
@@ -384,9 +385,10 @@ class LowRent(CountyRedFlag[Rents]):
             if state in (DecisionState.DECIDED, DecisionState.LIKELY):
                 yield from self.on_minutes(books, readings)
             else:
-                yield without_officers(
-                    self.flag([lease.row], None, lease.name, is_likely=lease.is_area_named), books
-                )
+                aside = undecided(books, lease.row, _about(books, lease), None, lease.day)
+                # The name and the minutes, which ``_worded`` puts into the message.
+                draft = self.flag([lease.row], None, f"{lease.name}\0{aside}", is_likely=lease.is_area_named)
+                yield without_officers(with_quoted_meetings(draft, books), books)
 
     def _worded(
         self,
@@ -403,8 +405,9 @@ class LowRent(CountyRedFlag[Rents]):
             lost = _("照中位数算，一年少收 {amount} 元。").format(amount=money(short))
             return draft._replace(reason=draft.reason + lost, amount=short)
         each = _("每{unit}每年 {price} 元") if kind[1] else _("一年 {price} 元")
+        name, _between, aside = draft.message.partition("\0")
         worded = message.format(
-            name=draft.message,
+            name=name,
             price=each.format(unit=kind[1], price=money(round(price, 2))),
             count=count,
             usual=money(round(usual, 2)),
@@ -412,7 +415,7 @@ class LowRent(CountyRedFlag[Rents]):
         )
         worded += _("照中位数算，一年少收 {amount} 元。").format(amount=money(short))
         worded += _said_of_area(quantity) if draft.is_likely else ""
-        return replace(draft, amount=short, message=worded, is_estimate=True)
+        return replace(draft, amount=short, message=worded + aside, is_estimate=True)
 
 
 def _short(number: Decimal | None) -> str:

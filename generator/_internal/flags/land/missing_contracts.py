@@ -39,7 +39,6 @@ _NOT_BY_CONTRACT = affirmed(r"家庭承包|到户|部分")
 # How many contracts that share one token are compared with a thing, so that time stays linear.
 _MOST_COMPARED = 40
 _QUANTITY = lazy_regex(r"(\d+(?:\.\d+)?)(\D*)")
-_BESIDE = lazy_regex("[边旁侧]|附近|[对后前]面|门[前口]|以[东南西北]")
 _MACHINE = lazy_regex(r"[机车泵]$|\d[台辆]")
 
 
@@ -83,8 +82,8 @@ class LetWithoutContract(RedFlag):
     )
     why = N_("没有登记的合同，租金就可以不进账。")
     innocent = N_(
-        "合同用了别的名字。除去组别，一个名称包含另一个而面积也一样的，和备注里写了合同号的，都算有合同；"
-        "只有字眼、面积或坐落相同的，列为没有比对；"
+        "合同用了别的名字。名称只差括号、编号或少写组别的，和备注里写了合同号的，都算有合同；"
+        "一个名称包含另一个的，和只有字眼、面积或坐落相同的，列为没有比对；"
         "按次出租的机器，账上有它的收入就不提出。"
     )
     look_at = N_("到现场问是谁在用，钱交给了谁，有没有收据。")
@@ -303,7 +302,9 @@ def _cover(things: Sequence[_Thing], leases: Sequence[Lease]) -> None:
                 if area == 0 or lease in thing.leases or not (fits is None or fits(thing, lease)):
                     continue
                 thing.leases.append(lease)
-                if fits in (_is_alike, _is_cited_for_other, _is_under_another_name):
+                # A longer name may be that of a neighbour.
+                is_longer = fits is _is_named and subject_of(thing.name) != subject_of(lease.name)
+                if is_longer or fits in (_is_alike, _is_cited_for_other, _is_under_another_name):
                     thing.guessed.append(lease)
                 if area is None or thing.area is None:
                     thing.covered = thing.area or ZERO
@@ -378,20 +379,13 @@ def _is_cited_for_other(thing: _Thing, lease: Lease) -> bool:
     return _is_linked(thing, lease) and _is_other_thing(thing, lease)
 
 
-def _is_within(thing: _Thing, lease: Lease) -> bool:
+def _is_named(thing: _Thing, lease: Lease) -> bool:
     short, long = sorted((subject_of(thing.name), subject_of(lease.name)), key=len)
     return bool(short) and short in long and not are_apart(thing.name, lease.name)
 
 
-def _is_named(thing: _Thing, lease: Lease) -> bool:
-    is_beside = bool(_BESIDE.search(thing.name)) != bool(_BESIDE.search(lease.name))
-    # A longer name may be that of a neighbour, unless the areas agree too.
-    is_as_large = subject_of(thing.name) == subject_of(lease.name) or thing.area == lease.area
-    return is_as_large and not is_beside and _is_within(thing, lease)
-
-
 def _is_alike(thing: _Thing, lease: Lease) -> bool:
-    return are_alike(thing.name, lease.name) or _is_within(thing, lease)
+    return are_alike(thing.name, lease.name)
 
 
 def _is_under_another_name(thing: _Thing, lease: Lease) -> bool:

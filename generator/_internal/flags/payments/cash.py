@@ -42,7 +42,10 @@ class CashAboveLimit(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each stretch of days above the limit, on the row with which it begins."""
-        for balances in _cash_balances(books).values():
+        for booked in _cash_balances(books).values():
+            # A dip within a day does not start the days anew.
+            at_night = {day: balance for day, balance, _row in booked}
+            balances = [one for one in booked if not one[1] <= self.cash_limit < at_night[one[0]]]
             at, turns = 0, list[tuple[Row, Decimal]]()
             for is_above, run in groupby(balances, key=lambda one: one[1] > self.cash_limit):
                 stretch = list(run)

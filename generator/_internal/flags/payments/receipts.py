@@ -54,7 +54,9 @@ _LARGEST_FEE = 1000
 _THING = lazy_regex(r"(?![款金费第到]|支出)[\u4e00-\u9fff]{2}")
 # These need none from a person, and one from a firm.
 _WAGES, _COMPENSATION = affirmed("工资|报酬|保洁[员费]"), affirmed("补偿")
-_WITH_GOODS = lazy_regex("(?:[购买]|材料).*[及和与、加含].*工资|工资.*[及和与、加含].*(?:[购买]|材料)")
+_WITH_GOODS = lazy_regex(
+    "^采?[购买]|(?:[购买]|材料).*[及和与、加含].*工资|工资.*[及和与、加含].*(?:[购买]|材料)"
+)
 _HAS_NO_INVOICE = affirmed("农户|村民(?!代表|会|小组|委)|老乡|自产|[用零小]工|人工|工钱|慰问|奖励|救助")
 _FOR_THEM = lazy_regex(
     r"(?:[发送分]给|[为替帮])(?:农户|村民)(?=的[^补奖慰工]|代?[购买])|(?<=[购买])(?:农户|村民)用"

@@ -19,6 +19,9 @@ from generator._internal.flags.works.projects import Project, projects_of, side_
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
+_BUILDER_PAYS = lazy_regex(
+    r"(?:^|[，,。])(?:(?![超其另余])[^，,。])*(?:费用|[钱款元])[均全都]?由(?:施工|承[包建]|乙)(?:方|单位|队)(?:自行|自己)?(?:[承负]担|自理)"
+)
 CHANGE = affirmed(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
 _NEW_PRICE = lazy_regex(r"(?:[整更增加改调][为到至]|后[^,\d]{0,6})([\d.]*\d)元")
 
@@ -74,7 +77,9 @@ def rises_of(books: Books) -> Sequence[Rise]:
     """Return the rises of contracts and settlements; ask through ``books.once``, and list their readings."""
     rises, earlier = [*_contracts(books), *_settlements(books)], take_readings(books)
     for rise in rises:
-        rise.passages = resolved_on(books, rise.rows[0], rise.after - rise.before, CHANGE, rise.since)
+        rise.passages = _at_our_cost(
+            resolved_on(books, rise.rows[0], rise.after - rise.before, CHANGE, rise.since)
+        )
         rise.readings = take_readings(books)
     books.once(readings_of).extend(earlier)
     approved = [rise for rise in rises if rise.passages]
@@ -94,9 +99,14 @@ def allowed_price(
 ) -> Decimal:
     """Return the price that meetings allowed for a project on ``day``, less what other rises used."""
     rise = Rise([row], before, after, since)
-    rise.passages = resolved_on(books, row, after - before, CHANGE, since, day=day)
+    rise.passages = _at_our_cost(resolved_on(books, row, after - before, CHANGE, since, day=day))
     rise.take(books.once(rises_of) if rise.passages else ())
     return rise.allowed
+
+
+def _at_our_cost(passages: Sequence[Passage]) -> list[Passage]:
+    """Return the passages less those in which the builder bears the cost of the change."""
+    return [one for one in passages if not _BUILDER_PAYS.search(one.words)]
 
 
 def _contracts(books: Books) -> Iterator[Rise]:
