@@ -7,6 +7,7 @@ import pytest
 from generator._internal.bank.lines import Override
 from generator._internal.bank.reconcile import reconciliations
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
+from generator._internal.model.flag import Flag
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised
@@ -110,3 +111,46 @@ def test_a_month_without_any_statement_neither_drops_a_line_nor_spoils_the_next(
     march = reconciliations(village.books())[-1]
 
     assert (march.difference, sum(x.line.amount for x in march.outstanding)) == (0, unbooked)
+
+
+def _without_february(root, entries, january, moved):
+    """Return books with statements of January and March, by whose start the bank has ``moved`` so much."""
+    village = Village(
+        root, "2026-01-28,电费,水电费,,31", "2026-03-28,电费,水电费,,32", *entries, end="2026-04"
+    )
+    village.bring(export(export_rows(OPENING, [("2026-01-28", -31, "电费@"), *january])), Override.WHOLE)
+    village.bring(export(export_rows(OPENING - 31 + moved, [("2026-03-28", -32, "电费@")])), Override.WHOLE)
+    return village.books()
+
+
+def _flags(rule, books):
+    return [one for one in rule().find(books) if isinstance(one, Flag)]
+
+
+@pytest.mark.parametrize("taken", [0, 6540])
+def test_both_halves_of_a_payment_to_another_party_are_carried_beyond_a_gap(tmp_path, taken):
+    entries, january = ["2026-01-12,付宏达公司水泥款,维修养护,,6540"], [("2026-01-12", -6540, "转账")]
+
+    assert (
+        reconciliations(_without_february(tmp_path, entries, january, -6540 - taken))[-1].difference == -taken
+    )
+
+
+def test_no_flag_is_sure_of_what_a_missing_statement_may_change(tmp_path):
+    books = _without_february(tmp_path, ["2026-03-03,收场地费,其他收入,2650,"], [], 2648)
+    (row,), (balance,) = _flags(OnlyInLedger, books), _flags(BankBalanceDiffers, books)
+
+    assert (
+        "上个月的对账单" in row.message
+        and "不能肯定" in balance.message
+        and "银行比账上" not in balance.message
+    )
+
+
+def test_a_flag_names_the_equal_row_of_a_month_without_a_statement(tmp_path):
+    books = _without_february(
+        tmp_path, ["2026-02-27,杂项,维修养护,,7000"], [("2026-01-02", -7000, "转账")], -7000
+    )
+    (flag,) = _flags(OnlyAtBank, books)
+
+    assert "2026-02-27" in flag.message and flag.is_likely

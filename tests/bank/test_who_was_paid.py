@@ -470,3 +470,9 @@ def test_invoices_on_a_whole_month_are_named_with_what_is_odd_in_them(tmp_path):
 
     (note,) = (one for one in found.not_compared if "整张表" in one.reason)
     assert note.amount == 4380 and "1 张的购买方" in note.reason and "1 张还附在" in note.reason
+
+
+def test_an_income_below_its_own_invoice_is_named(tmp_path):
+    entries = [f"2026-01-05,卖木材,其他收入,2100,,,{RECEIPT}"]
+
+    assert noted(looked_at(tmp_path, entries, total=Decimal(9100))[1], "invoice-short") == [7000]

@@ -8,6 +8,7 @@ from generator._internal.flags.evidence.captions import may_be_bill
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.other_hands import names_other_hands
 from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.unbooked import IncomeNotBooked
 from generator._internal.flags.land.cheap_leases import LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
@@ -279,3 +280,18 @@ def test_cash_that_is_banked_and_drawn_again_on_one_day_stays_above_the_limit(tm
     }
 
     assert said(CashAboveLimit(), books_of(tmp_path, files)) == ["flag 30000"]
+
+
+@pytest.mark.parametrize("payee", ["宏达五金经营部", "宏达五金", "清溪镇宏达五金店"])
+def test_a_nearly_equal_payment_is_found_however_the_shop_is_spelt(tmp_path, payee):
+    entries = "2026-01-12,购水泵,维修养护,,2380,宏达五金店", f"2026-01-13,购水泵,维修养护,,2378,{payee}"
+
+    assert said(PaidAgain(), booked(tmp_path, {}, *entries)) == ["flag 2378"]
+
+
+@pytest.mark.parametrize(("remark", "count"), [("实为保证金", 1), ("此款是借款", 1), ("转账", 0)])
+def test_rent_that_its_remark_calls_other_money_is_noted(tmp_path, remark, count):
+    files = table("contracts/2026", {"标的": "四组鱼塘", "承包方": "黄志强"}, 本年应收=900, 已收=900, 欠收=0)
+    files |= ledger(f"2026-03-05,收四组鱼塘承包费（合同 2020-01）,发包收入,900,,{remark}")
+
+    assert said(IncomeNotBooked(), books_of(tmp_path, files)) == ["note 900"] * count

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from generator._internal.bank.bank_ledger import LedgerMonth
 from generator._internal.bank.lines import BankAccount, Line, Statement, total
 from generator._internal.bank.match_lines import Matching
+from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 
@@ -42,9 +43,17 @@ class Coverage:
         last = {statement.account: statement for statement in self._own if statement.month <= month}
         return tuple(account for account, seen in last.items() if seen.month < month and seen.closing)
 
-    def is_carried(self, line: Line, run: Sequence[Period]) -> bool:
-        """Return whether an unmatched line is open in ``run``; a missing statement may hold a row."""
-        return not line.row or line.day >= run[0].start or line.day.replace(day=1) in self._sure
+    def dropped(self, matching: Matching, run: Sequence[Period]) -> set[Line]:
+        """Return the unmatched rows before ``run`` that a missing statement may hold.
+
+        A row stays open for as long as an unmatched line of its amount does.
+        """
+        rows = (x for x in matching.book if x.day < run[0].start and x.day.replace(day=1) not in self._sure)
+        by_amount = grouped(rows, lambda row: row.amount)
+        for line in matching.bank:
+            if row := nearest_equal(line, by_amount.get(line.amount, ())):
+                by_amount[line.amount].remove(row)
+        return {row for own in by_amount.values() for row in own}
 
     def last_day(self, match: Sequence[Line]) -> date:
         """Return the last day of the statements that follow a match's lines without a month's gap."""
@@ -75,8 +84,8 @@ class Coverage:
         return matching
 
     def _open_before(self, matching: Matching, run: Sequence[Period]) -> Iterator[Line]:
-        start = run[0].start
-        yield from (x for x in (*matching.bank, *matching.book) if x.day < start and self.is_carried(x, run))
+        start, dropped = run[0].start, self.dropped(matching, run)
+        yield from (x for x in (*matching.bank, *matching.book) if x.day < start and x not in dropped)
         for match in matching.matches:
             if any(x.day >= start for x in match):
                 yield from (x for x in match if x.day < start)

@@ -16,10 +16,14 @@ from generator._internal.bank.questions import Question, questions_of, reference
 from generator._internal.checks.books.named_party import firms_named, is_for_many, is_go_between
 from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.village_books import Books
+from generator._internal.messages import N_
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 from generator._internal.records.invoice_file import village_invoices
 
+UNSURE_DIFFERENCE = N_(
+    "此前缺对账单，有的未达账项可能已经在那里结了，所以到底差多少、哪一边少，都不能肯定；请先补齐对账单。"
+)
 _PAY_TABLES = ("cadre_pay", "subsidy", "distribution", "land_compensation", "welfare_list")
 
 
@@ -87,6 +91,11 @@ class Reconciliation(NamedTuple):
     def awaits_statement(self) -> bool:
         """Return whether an account that is known has no statement of the month, and nobody said why."""
         return bool(self.lacking) or any(x.account and not x.explanation for x in self.questions)
+
+    @property
+    def is_difference_unsure(self) -> bool:
+        """Return whether a missing statement or its month's rows may have settled what counts as open."""
+        return self.follows_gap and any(not (x.later or x.is_settled) for x in self.outstanding)
 
     @property
     def explained(self) -> int:
@@ -171,10 +180,11 @@ def _reconcile_entity(
     unproved = {match for match in matching.matches if match not in doubted and not is_shown(match)}
     crossing = [m for m in matching.matches if len({(line.day.year, line.day.month) for line in m}) > 1]
     for run, month in ((months, one) for months in seen.runs for one in months):
+        dropped = seen.dropped(matching, run)
         items = [
             _unmatched(line, name, month, said.get(name, {}), is_settled=line in cancelled)
             for line, name in left.items()
-            if line.day <= month.end and seen.is_carried(line, run)
+            if line.day <= month.end and line not in dropped
         ]
         for match in crossing:
             if later := tuple(line for line in match if line.day > month.end):

@@ -109,6 +109,12 @@ def side_money(kind: Kind, entry: LedgerEntry, matter: str) -> str:
     return "" if has_both else word
 
 
+def is_remarked_as_other(kind: Kind, entry: LedgerEntry, matter: str) -> bool:
+    """Return whether only the remark of ``entry`` has a word for a deposit or the like, and no sum for it."""
+    words = _OTHER.get(kind, _BESIDE_INCOME).findall(entry.remark) if "元" not in entry.remark else ()
+    return any(word not in matter + entry.summary for word in words)
+
+
 def _other_fee(kind: Kind, entry: LedgerEntry, matter: str) -> tuple[str, bool]:
     """Return a summary's fee that is not the money of ``kind``, and whether that money is there too.
 

@@ -12,7 +12,7 @@ from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.contradictions import CHARGES, is_others_charge
 from generator._internal.bank.lines import BankError, Line, size_of
 from generator._internal.bank.marks import standing_marks
-from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
+from generator._internal.bank.reconcile import UNSURE_DIFFERENCE, Outstanding, Reconciliation, reconciliations
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.named_party import payees_named
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -28,6 +28,7 @@ from generator._internal.flags.evidence.statement_lines import (
     late_rows,
     row_of,
     said_of_equal,
+    said_of_gap,
     said_of_next_month,
     said_of_officer,
     said_of_opposite,
@@ -202,14 +203,13 @@ class OnlyAtBank(_BankFlag):
                     side=side_of(lines[0]),
                     sums=by_direction(lines),
                 )
-                said, is_likely = (
-                    ("", False) if group is charges else said_of_next_month(books, result, lines[0])
-                )
+                gap = "" if group is charges else said_of_gap(books, result, lines[0])
                 if equal := equal_to(books, result, lines[0]):
                     message += said_of_equal(lines[0], equal)
                     message += _("请先问这两笔是不是一回事，钱实际给了谁、从谁来。")
                     lines.append(equal)
-                message += "" if is_next_month(result, equal) else said
+                if group is not charges and not is_next_month(result, equal):
+                    message += gap or said_of_next_month(books, result)
                 message += "" if group is charges else said_of_opposite(books, result, lines[0])
                 message += said_of_officer(books, lines) + said_of_twin(books, result, lines[0])
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
@@ -223,7 +223,7 @@ class OnlyAtBank(_BankFlag):
                     amount,
                     message,
                     rows,
-                    is_likely,
+                    bool(gap),
                 )
 
     def _to_unnamed_officers(self, books: Books, matches: Iterable[Sequence[Line]]) -> Iterator[Flag]:
@@ -341,9 +341,12 @@ class OnlyInLedger(_BankFlag):
                     message += _("下个月的对账单还没有交来，可能在那里。")
                 elif not is_next_month(result, equal):
                     message += _("下个月的对账单里也没有对得上的。")
-                message += said_of_twin(books, result, line)
+                gap = "" if equal else said_of_gap(books, result, line)
+                message += said_of_twin(books, result, line) + gap
                 if line.row is not None:
-                    flag = self.flag([line.row], abs(line.amount), message, is_likely=not is_sure)
+                    flag = self.flag(
+                        [line.row], abs(line.amount), message, is_likely=bool(gap) or not is_sure
+                    )
                     yield replace(flag, rows=(*flag.rows, row_of(books, equal))) if equal else flag
         reason = _("有的收入记账以后，过了 {late} 天以上才到银行；看不出这期间钱在谁手里。")
         yield from self.unproved(
@@ -367,8 +370,10 @@ class BankBalanceDiffers(_BankFlag):
     innocent = N_("还有一个账户或定期存款没有交对账单；更早开出的支票还没有兑付。")
     look_at = N_("请银行列出本村的全部账户，再要更早月份的对账单，找到差额出现的那个月。")
 
-    def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag]:
+    def look(self, books: Books, results: Sequence[Reconciliation]) -> Iterator[Flag | NotCompared]:
         """Yield a flag where a difference first appears."""
+        if months := sorted({x.month for x in results if x.is_difference_unsure and not x.difference}):
+            yield self.not_compared(books, months_named(months) + _("：") + _(UNSURE_DIFFERENCE))
         last: dict[str, Decimal] = {}
         for result in (result for result in results if not result.lacking):
             difference, last[result.entity] = last.get(result.entity), result.difference
@@ -382,9 +387,12 @@ class BankBalanceDiffers(_BankFlag):
                     bank=money(result.bank_balance),
                     amount=money(abs(result.difference)),
                 )
-                message += _("银行比账上少。") if result.difference < 0 else _("银行比账上多。")
+                side = _("银行比账上少。") if result.difference < 0 else _("银行比账上多。")
+                message += _(UNSURE_DIFFERENCE) if result.is_difference_unsure else side
+                if difference:
+                    message += _("上一次对账时差的是 {amount} 元。").format(amount=money(abs(difference)))
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
-                if result.follows_gap:
+                if result.follows_gap and not result.is_difference_unsure:
                     message += _("此前有的对账单没有交来，差额可能出在那里，也可能和那时的疑点是同一笔钱。")
                 rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"

@@ -95,16 +95,18 @@ class InvoiceShort(RedFlag):
             )
             yield self.flag([entry.row], entry.amount - covered, message)
         reason = _("有的红字发票比退回的钱多；看不出冲的是哪一张，也看不出其余的钱有没有重开发票。")
-        yield from self.unproved(books, reason, [x for x in _beyond_refunds(books) if x[1] >= self.least])
+        yield from self.unproved(books, reason, [x for x in _beyond_income(books, -1) if x[1] >= self.least])
+        reason = _("有的收入比它所附的发票少；看不出其余的钱是不是另外记了。")
+        yield from self.unproved(books, reason, [x for x in _beyond_income(books, 1) if x[1] >= self.least])
 
 
-def _beyond_refunds(books: Books) -> Iterator[tuple[Row, Decimal]]:
-    """Yield each row of money that came in, with what its invoices cancel beyond that."""
+def _beyond_income(books: Books, sign: int) -> Iterator[tuple[Row, Decimal]]:
+    """Yield each row of money that came in, with what its invoices of that ``sign`` state beyond it."""
     known = books.once(read_invoices)
     for entry in books.entries if known else ():
-        if entry.is_income == (entry.amount > 0):
+        if entry.is_income == (entry.amount > 0) and (sign < 0 or entry.is_income):
             invoices = by_number(x for one in entry.row.receipts for x in known.get(one.sha256, ()))
-            yield entry.row, -sum(x.total or x.net or 0 for x in invoices) - abs(entry.amount)
+            yield entry.row, sign * sum(x.total or x.net or 0 for x in invoices) - abs(entry.amount)
 
 
 class InvoiceOtherBuyer(RedFlag):

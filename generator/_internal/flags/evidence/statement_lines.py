@@ -55,6 +55,22 @@ def said_of_equal(line: Line, other: Line) -> str:
     return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
 
 
+def said_of_gap(books: Books, result: Reconciliation, line: Line) -> str:
+    """Return that the counterpart of ``line`` may be in a month whose statements are not all here."""
+    seen = [x for x in books.once(reconciliations) if x.entity == result.entity]
+    if line.row:
+        is_seen = any(x.month.following == result.month and not x.awaits_statement for x in seen)
+        return "" if is_seen or not result.difference else _("上个月的对账单不全或没有交来，也可能在那里。")
+    months = books.once(bank_ledger).get(result.entity, {})
+    unseen = sorted(months.keys() - {x.month for x in seen})
+    row = nearest_equal(line, (x for month in unseen for x in months[month].lines))
+    return (
+        _("账上 {day} 有金额相同的一笔，可能就是它；那个月的对账单还没有交来。").format(day=row.day)
+        if row
+        else ""
+    )
+
+
 def said_of_twin(books: Books, result: Reconciliation, line: Line) -> str:
     """Return that an equal line of its own side was matched with what fits ``line`` as well."""
     for pair in books.once(_pairs).get((result.entity, line.amount), ()):
@@ -165,13 +181,8 @@ def statement_row(books: Books, statement: Statement, line: Line | None = None) 
     )
 
 
-def said_of_next_month(books: Books, result: Reconciliation, line: Line) -> tuple[str, bool]:
-    """Return what the next month's ledger says of a line of the bank, and whether it may have booked it."""
-    following = result.month.following
-    if following not in books.months:
-        return _("下个月的账还没有公开，或有错暂不公开。"), False
-    is_compared = any((x.entity, x.month) == (result.entity, following) for x in books.once(reconciliations))
-    month = books.once(bank_ledger).get(result.entity, {}).get(following)
-    if month and not is_compared and any(row.amount == line.amount for row in month.lines):
-        return _("下个月的账上有金额相同的一笔，可能就是它；那个月的对账单还没有交来。"), True
-    return _("下个月的账上也没有对得上的。"), False
+def said_of_next_month(books: Books, result: Reconciliation) -> str:
+    """Return what the next month's ledger says of a line of the bank that no row resembles."""
+    if result.month.following not in books.months:
+        return _("下个月的账还没有公开，或有错暂不公开。")
+    return _("下个月的账上也没有对得上的。")

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from generator._internal.checks.books import stated_sums as kinds
 from generator._internal.checks.books.linking.links import Link
+from generator._internal.checks.books.other_money import is_remarked_as_other
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.phrases.other_names import collector_in, has_party, other_party
 from generator._internal.checks.books.rows import LedgerEntry
@@ -53,6 +54,7 @@ def linked_to_others(red_flag: RedFlag, books: Books, links: Iterable[Link]) -> 
     """Yield notes on the entries of ``links`` whose words name other hands, or another than their payee."""
     counted: dict[LedgerEntry, None] = {}
     unlike: dict[LedgerEntry, None] = {}
+    remarked: dict[LedgerEntry, None] = {}
     for link in links:
         for entry in link.all_entries:
             payee = parties_of(books, entry).payee
@@ -63,6 +65,10 @@ def linked_to_others(red_flag: RedFlag, books: Books, links: Iterable[Link]) -> 
             is_party = payee and any(same_party(payee, one.party) for one in link.sums)
             if is_party and all(other_party(one, entry.summary, "") for one in link.sums):
                 unlike[entry] = None
+            if entry.remark and is_remarked_as_other(link.stated.kind, entry, link.stated.name):
+                remarked[entry] = None
+    reason = _("有的钱按摘要算作了表里的，备注里却写着押金、借款这类别的钱。")
+    yield from red_flag.unproved(books, reason, [(one.row, one.amount) for one in remarked])
     yield from in_other_hands(red_flag, books, counted)
     reason = _("有的钱记下的对方和表里的一样，摘要里写的却像是别人。")
     yield from red_flag.unproved(books, reason, [(one.row, one.amount) for one in unlike])

@@ -8,10 +8,10 @@ from itertools import pairwise
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import are_alike, are_apart, party_of
+from generator._internal.checks.books.wording import are_alike, are_apart
 from generator._internal.checks.figures import money
 from generator._internal.flags.income.linked import linked_entries
-from generator._internal.flags.payments.likeness import is_routine, marked_apart
+from generator._internal.flags.payments.likeness import is_routine, marked_apart, payee_groups
 from generator._internal.flags.payments.nearby import in_order
 from generator._internal.flags.red_flag import RedFlag
 from generator._internal.messages import _
@@ -46,9 +46,9 @@ def _nearly_equal(books: Books) -> Iterator[tuple[LedgerEntry, LedgerEntry]]:
     """Yield each two payments to one payee that differ by over a yuan, and by less than a hundredth."""
     by_payee: dict[str, list[LedgerEntry]] = {}
     for entry in books.payments if books.package.parties else ():
-        payee = party_of(parties_of(books, entry).payee) if entry.amount >= _LEAST else ""
+        payee = parties_of(books, entry).payee if entry.amount >= _LEAST else ""
         if payee and not is_routine(entry) and entry not in books.once(linked_entries):
-            by_payee.setdefault(payee, []).append(entry)
+            by_payee.setdefault(books.once(payee_groups).get(payee, payee), []).append(entry)
     for own in by_payee.values():
         for less, more in pairwise(sorted(own, key=lambda entry: entry.amount)):
             if (

@@ -24,7 +24,7 @@ from generator._internal.flags.payments.advances import (
     rows_of,
     sought_for,
 )
-from generator._internal.flags.payments.likeness import NEIGHBOURS
+from generator._internal.flags.payments.likeness import NEIGHBOURS, payee_groups
 from generator._internal.flags.payments.loan_words import (
     ADVANCE,
     NO_ADVANCE,
@@ -196,7 +196,8 @@ class OpenAdvance(RedFlag):
         """Yield the loans that one borrower repaid in time and held long in all; the largest has its sum."""
         turns: dict[str, dict[LedgerEntry, int]] = {}
         for entry, day in books.once(repaid_advances).items():
-            who = party_of(parties_of(books, entry).payee) or own_words(entry.summary)
+            payee = parties_of(books, entry).payee
+            who = party_of(books.once(payee_groups).get(payee, payee)) or own_words(entry.summary)
             if who and (days := (day - entry.day).days) <= self.days:
                 turns.setdefault(who, {})[entry] = days
         for own in (own for own in turns.values() if sum(own.values()) > 2 * self.days):

@@ -426,7 +426,8 @@ def _billed_months(books: Books) -> dict[str, set[date]]:
 def _is_to_supplier(books: Books, entry: LedgerEntry) -> bool:
     """Return whether a firm is paid that does not just pass the money on."""
     payee = parties_of(books, entry).payee
-    return is_firm(payee) and not is_go_between(payee) and not is_ours(books, payee)
+    is_supplier = is_firm(payee) or payee.endswith(("砂场", "沙场", "石场", "料场", "苗圃"))
+    return is_supplier and not is_go_between(payee) and not is_ours(books, payee)
 
 
 def has_period_receipts(books: Books, entry: LedgerEntry) -> bool:

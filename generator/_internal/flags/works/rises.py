@@ -20,7 +20,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BUILDER_PAYS = lazy_regex(
-    r"(?:^|[，,。])(?:(?![超其另余])[^，,。])*(?:费用|[钱款元])[均全都]?由(?:施工|承[包建]|乙)(?:方|单位|队)(?:自行|自己)?(?:[承负]担|自理)"
+    r"(?:^|[，,。])(?:(?![超其另余])[^，,。])*(?:费用|[钱款元])[，,]?[均全都]?由(?:施工|承[包建]|乙)(?:方|单位|队)(?:自行|自己)?(?:[承负]担|自理)"
 )
 CHANGE = affirmed(r"变更|追加|增加|新增|增项|增建|加[做修建长宽]|签证|超出|调增|结算价|调整(?:为|到|合同)")
 _NEW_PRICE = lazy_regex(r"(?:[整更增加改调][为到至]|后[^,\d]{0,6})([\d.]*\d)元")
