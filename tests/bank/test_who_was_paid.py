@@ -476,3 +476,48 @@ def test_an_income_below_its_own_invoice_is_named(tmp_path):
     entries = [f"2026-01-05,卖木材,其他收入,2100,,,{RECEIPT}"]
 
     assert noted(looked_at(tmp_path, entries, total=Decimal(9100))[1], "invoice-short") == [7000]
+
+
+@pytest.mark.parametrize("memo", ["{}月门面租金", "转账"])
+def test_of_equal_monthly_sums_the_flag_is_on_the_unbooked_month_or_says_that_it_may_be_another(
+    tmp_path, memo
+):
+    village = Village(
+        tmp_path, *(f"2026-0{at}-28,收{at}月门面租金,其他收入,2650," for at in (1, 2, 4)), end="2026-05"
+    )
+    village.left([(f"2026-0{at}-05", 2650, memo.format(at)) for at in range(1, 5)])
+
+    flags = [one for one in village_flags(village.books()).flags if one.name.startswith("only")]
+
+    assert {one.day.month if "月" in memo else "也可能是" in one.message for one in flags} == {
+        3 if "月" in memo else True
+    }
+
+
+def test_a_row_and_a_line_for_different_months_wait_for_a_word(tmp_path):
+    entries, moves = ["2026-02-03,收1月门面租金,其他收入,2650,"], [("2026-02-05", 2650, "2月门面租金")]
+
+    assert noted(looked_at(tmp_path, entries, moves)[1], "only-at-bank") == [2650]
+
+
+def test_a_booking_months_later_for_the_same_party_is_one_flag_with_the_banks_line(tmp_path):
+    entries = ["2026-01-10,付水泥款,维修养护,,735", "2026-04-28,存款利息,其他收入,4,"]
+    moves = [*((f"2026-0{at}-28", 1, "结息@") for at in range(1, 5)), ("2026-05-10", -735, "转账@宏达建材")]
+    flags, _notes = looked_at(tmp_path, entries, moves, payee="宏达建材", end="2026-06")
+
+    assert any("有金额相同的一笔" in one.message for one in flags.values())
+
+
+@pytest.mark.parametrize(("billed", "short"), [(3270, [1000]), (4270, [])])
+def test_a_refunds_red_invoice_is_taken_off_the_payments(tmp_path, billed, short):
+    files = ledger(
+        f"2026-01-05,购钢筋,维修养护,,4270,,{RECEIPT}",
+        f"2026-01-15,退回钢筋款,维修养护,,-300,,发票 sha256:{'b' * 64}",
+    )
+    read = {
+        "a" * 64: (Invoice(NUMBER, total=Decimal(billed)),),
+        "b" * 64: (Invoice(OTHER, total=Decimal(-300)),),
+    }
+    private = {f"_invoices/{key[0]}.csv": invoice_content({key: own}).decode() for key, own in read.items()}
+
+    assert [flag.amount for flag in village_flags(books_of(tmp_path, files, private=private)).flags] == short

@@ -8,10 +8,12 @@ from generator._internal.flags.evidence.captions import may_be_bill
 from generator._internal.flags.find_flags import village_flags
 from generator._internal.flags.income.other_hands import names_other_hands
 from generator._internal.flags.income.overpaid import ProjectOverpaid
+from generator._internal.flags.income.pay import PayAboveTable
 from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.cheap_leases import LowRent
+from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
 from generator._internal.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.flags.lists.areas import GrowingArea
 from generator._internal.flags.officers.own_interest import OfficerBuilder
 from generator._internal.flags.officers.taken_money import HandlerApproves
 from generator._internal.flags.payments.cash import CashAboveLimit
@@ -26,7 +28,7 @@ from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import parties, roster
-from tests.support.flags.registers import meeting, table, tender
+from tests.support.flags.registers import meeting, subsidies, table, tender
 
 ROAD = {
     "项目": "三组道路硬化",
@@ -295,3 +297,43 @@ def test_rent_that_its_remark_calls_other_money_is_noted(tmp_path, remark, count
     files |= ledger(f"2026-03-05,收四组鱼塘承包费（合同 2020-01）,发包收入,900,,{remark}")
 
     assert said(IncomeNotBooked(), books_of(tmp_path, files)) == ["note 900"] * count
+
+
+@pytest.mark.parametrize(("areas", "count"), [((3, 9, 9), 1), ((3, 10, 9), 1), ((3, 9, 3), 0)])
+def test_an_area_that_jumped_earlier_is_asked_about_while_it_lasts(tmp_path, areas, count):
+    lists = {}
+    for year, area in enumerate(areas, 2024):
+        lists |= subsidies(f"{year}Q1--farmland", f"一组,卫秀英,{area}", "一组,周大海,4")
+
+    assert len(raised(GrowingArea(), books_of(tmp_path, {}, private=lists))) == count
+
+
+def test_pay_that_another_body_hands_out_hides_none_in_the_ledger(tmp_path):
+    row = {
+        "岗位": "护林员",
+        "人数": 1,
+        "标准": 1600,
+        "数量": 3,
+        "计算单位": "月",
+        "发放金额": 4800,
+        "备注": "林业站直发",
+    }
+    books = booked(tmp_path, table("cadre_pay/2026Q3", row), "2026-08-05,村干部误工补贴,误工补贴,,4400,")
+
+    assert "note 4400" in said(PayAboveTable(), books)
+
+
+@pytest.mark.parametrize(("area", "count"), [(1164, 1), (40, 0)])
+def test_a_large_tract_is_asked_about_just_inside_both_lines(tmp_path, area, count):
+    row = {"标的": "后山林地", "承包方": "钱广进", "数量": area, "计量单位": "亩", "年租金": 6 * area}
+    files = table("contracts/2026", row, 签订日="2026-03-01", 开始日="2026-03-01", 到期日="2045-02-28")
+
+    assert (
+        len(
+            raised(
+                LongCheapLease(),
+                books_of(tmp_path, files | ledger() | meeting("2026-01-05", "卫生", "同意。")),
+            )
+        )
+        == count
+    )

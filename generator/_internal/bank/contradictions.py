@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import lru_cache
 
-from generator._internal.bank.lines import TRANSFER, Line, LineKind, says_cash
+from generator._internal.bank.lines import TRANSFER, Line, LineKind, months_of, says_cash
 from generator._internal.bank.shares import names_of, other_shares, too_few_paid
 from generator._internal.checks.books.named_party import (
     firms_named,
@@ -79,6 +79,8 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
         if reason := _unsupported(row, bank, is_alone=len(book) == 1):
             return reason
     row, line = book[0], bank[0]
+    if len(match) == 2 and (months := months_of(line)) and months.isdisjoint(months_of(row) or months):
+        return N_("账上和银行的摘要写着不同的月份")
     if _is_kept(row) and abs((row.day - line.day).days) > NEAR_DAYS:
         return N_("存取现金或内部转账，账上和银行相隔十天以上")
     if len(match) > 2 or not _is_unnamed(row) or are_alike(row.text, line.text):

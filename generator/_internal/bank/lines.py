@@ -10,6 +10,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
+from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.wording import plain
 from generator._internal.messages import N_, _
@@ -101,6 +102,11 @@ class Line:
         """Return its kind as people are told it: a cash withdrawal only if it cannot be a transfer."""
         is_cash = says_cash(self.more) or not (TRANSFER.search(self.text) or self.outsider)
         return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
+
+
+def months_of(line: Line) -> frozenset[date]:
+    """Return the months that a line's words say it is for."""
+    return frozenset(months_named(line.text, line.day) if "月" in line.text else ())
 
 
 def says_cash(text: str) -> bool:

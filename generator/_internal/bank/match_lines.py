@@ -10,7 +10,7 @@ from itertools import accumulate, chain, combinations
 
 from generator._internal.bank.contradictions import BY_BANK, CHARGES, NEAR_DAYS
 from generator._internal.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
-from generator._internal.bank.lines import Line, LineKind, total
+from generator._internal.bank.lines import Line, LineKind, months_of, total
 from generator._internal.bank.pair_lines import FAR_DAYS, Key, Pair, days_apart, grouped, look_alike, pairs_by
 from generator._internal.checks.books.wording import are_alike, party_of, plain
 from generator._internal.model.table import ZERO
@@ -48,6 +48,9 @@ class Matching:
             for wholes, lines in ((book, bank), (bank, book))
             for bond, _days in BONDS[:_STRONG_BONDS]
         ]
+        # A sum that comes every month may be nearer to another month's than to its own.
+        pairs = pairs_by(bank, book, _by_months, FAR_DAYS)
+        self._take(x for x in pairs if abs(_month(x[0]) - _month(x[1])) <= 1 and look_alike(*x))
         if billed := [row for row in book if row.sellers]:
             self._take(pairs_by(bank, billed, _by_party, NEAR_DAYS))
         for key in (_by_words, _by_party, _by_amount_and_cash):
@@ -195,6 +198,11 @@ def _by_amount_and_cash(line: Line) -> Hashable:
 def _by_words(line: Line) -> Hashable:
     # A bank's line has its own word for the transaction before the payer's.
     return (line.amount, plain(line.text.rpartition("｜")[2])) if line.text else None
+
+
+def _by_months(line: Line) -> Hashable:
+    months = months_of(line)
+    return (line.amount, months) if months and line.kind is LineKind.PLAIN else None
 
 
 def _by_party(line: Line) -> Hashable:

@@ -102,7 +102,7 @@ def _without_payee(books: Books, shown: Collection[LedgerEntry] = ()) -> list[st
 
 def _without_approver(books: Books) -> list[str]:
     lacking = [one for one in books.payments if not all(signers_of(books, one))]
-    if len(lacking) == len(books.payments):
+    if lacking and len(lacking) == len(books.payments):
         return [_("没有记下经办人和审批人，没有比对")]
     return _said_of(lacking, _("{count} 笔支出（共 {amount} 元）没有记下经办人或审批人，没有比对：{rows}。"))
 

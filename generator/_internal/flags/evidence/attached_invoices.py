@@ -53,6 +53,9 @@ def with_receipts(books: Books) -> list[Invoiced]:
         if receipts := named[entry.row.resource.path].get(entry.row.index):
             known = books.once(read_invoices)
             read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
+            # A red invoice goes with the refund that was taken off the payment.
+            back = (receipt for one in entry.row.reversals if one.amount for receipt in one.row.receipts)
+            read += tuple(invoice for one in back if read for invoice in known.get(one.sha256, ()))
             unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
             found.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
     return found

@@ -8,13 +8,14 @@ from decimal import Decimal
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
-from generator._internal.bank.contradictions import CHARGES, NEAR_DAYS, contradiction, is_shown
-from generator._internal.bank.lines import Line, Statement
-from generator._internal.bank.pair_lines import days_apart, grouped, nearest_equal
+from generator._internal.bank.contradictions import CHARGES, contradiction, is_shown
+from generator._internal.bank.lines import Line, Statement, months_of
+from generator._internal.bank.pair_lines import FAR_DAYS, days_apart, grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.officers import officers_named
 from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
@@ -42,7 +43,10 @@ def _left_over(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
 
 def equal_to(books: Books, result: Reconciliation, line: Line) -> Line | None:
     """Return the other side's nearest unmatched line of the same amount."""
-    return nearest_equal(line, books.once(_left_over)[result.entity][line.amount])
+    equal = books.once(_left_over)[result.entity][line.amount]
+    # One party's is named however far off.
+    own = (x for x in equal if bool(x.row) != bool(line.row) and same_party(x.party, line.party))
+    return nearest_equal(line, equal) or min(own, key=lambda x: days_apart(x, line), default=None)
 
 
 def said_of_equal(line: Line, other: Line) -> str:
@@ -75,9 +79,13 @@ def said_of_twin(books: Books, result: Reconciliation, line: Line) -> str:
     """Return that an equal line of its own side was matched with what fits ``line`` as well."""
     for pair in books.once(_pairs).get((result.entity, line.amount), ()):
         twin, other = pair if bool(pair[0].row) == bool(line.row) else pair[::-1]
-        is_near = days_apart(line, other) <= NEAR_DAYS and not contradiction((line, other))
+        is_near = days_apart(line, other) <= FAR_DAYS and not contradiction((line, other))
+        is_near &= not (months_of(twin) & months_of(other)) - months_of(line)
         if is_near and is_shown((line, other)) >= is_shown(pair):
-            said = _("同一边 {day} 另有金额相同的一笔，当作对上了；多出来的也可能是那一笔，请一起看。")
+            said = _(
+                "同一边 {day} 另有金额相同的一笔，当作对上了；"
+                "多出来的也可能是那一笔，或者同样金额的别的一笔，请一起看。"
+            )
             return said.format(day=twin.day)
     return ""
 

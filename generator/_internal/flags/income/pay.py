@@ -123,9 +123,21 @@ class PayAboveTable(RedFlag):
                 yield self.not_compared(books, reason + where, netted)
             elif not excess:
                 yield from self._of_other_times(books, period, entries[period])
+            yield from self._beside_direct(books, rows, entries[period])
         short = [(rows[0], -over[period]) for period, rows in tables.items() if -over[period] >= self.least]
         reason = _("有的报酬表合计比账上找到的多；可能还没有发、由乡镇直接发、记在别处，或者那一期的账不全。")
         yield from self.unproved(books, reason, short)
+
+    def _beside_direct(
+        self, books: Books, rows: Sequence[Row], entries: Sequence[LedgerEntry]
+    ) -> Iterator[NotCompared]:
+        """Yield a note if the table covers the ledger's pay only with rows that another body pays."""
+        direct = [row for row in rows if kinds.PAID_ELSEWHERE.search(row.text("备注"))]
+        hidden = _stated(direct) + min(total_of(entries) - _stated(rows), kinds.ZERO)
+        if direct and hidden >= self.least:
+            reason = _("报酬表里有的行像是由别的单位直接发的；不算它们，账上发的就比表里多。")
+            named = [*(entry.row for entry in _oddest_first(rows, entries, hidden)), *direct]
+            yield self.not_compared(books, reason + _("见{rows}。").format(rows=title_of_rows(named)), hidden)
 
     def _of_other_times(
         self, books: Books, period: Period, entries: Sequence[LedgerEntry]

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from decimal import Decimal
-from operator import attrgetter
+from itertools import accumulate
+from operator import attrgetter, mul
 from statistics import median
 
 from generator._internal.checks.books.newest_rows import current_rows
@@ -134,7 +135,8 @@ class GrowingArea(_AreaFlag):
     title = N_("一户的面积逐年变大")
     question = N_("多出来的地是从哪里来的？")
     rule = N_(
-        "同一种补贴，一户的面积连续两年增加、一共多了 {percent}% 以上，或者一年就多了 {jump_percent}% 以上，"
+        "同一种补贴，一户的面积最近两年连续增加、一共多了 {percent}% 以上，"
+        "或者比以前哪一年多了 {jump_percent}% 以上，"
         "而且至少多 {least} 亩。全村普遍增加的部分不算，因此没有过线的，列为没有比对。"
         "名称是合作社、农场或公司的，列为没有比对。"
         "只比每种补贴最近一年按亩写了数量的行，一户有几行的取最大的一行。承包合同够八成面积就算有，"
@@ -216,7 +218,14 @@ class GrowingArea(_AreaFlag):
             expected *= ratio
         usual = run[-1].quantity * expected
         more, percent = run[0].quantity - usual, self.percent if len(run) > 2 else self.jump_percent
-        return [] if more < self.least or more * 100 < usual * percent else run, more
+        if more >= self.least and more * 100 >= usual * percent:
+            return run, more
+        # An earlier rise counts for as long as the household keeps the area.
+        for at, (earlier, ratio) in enumerate(zip(history[1:], accumulate(ratios, mul), strict=False), 2):
+            usual = earlier.quantity * ratio
+            if (more := history[0].quantity - usual) >= max(self.least, usual * self.jump_percent / 100):
+                return history[:at], more
+        return [], ZERO
 
 
 class LargeArea(_AreaFlag):

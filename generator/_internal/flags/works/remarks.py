@@ -13,7 +13,7 @@ from generator._internal.flags.works.projects import Project, firm_name
 _PASSED_ON = affirmed("[转分]包|转给|挂靠|借用.*资质")
 _BUILT_BY = affirmed("(?:由|交给).+(?:施工|承[建做]|做|完成)|实际施工[方人队单:：]")
 _HANDED_TO = affirmed("^(?:[已后现]?转(?![账帐])|实为)|代为?(?:施工|建|做)")
-_BEGUN = affirmed("[开动施完]工|进场")
+_BEGUN = affirmed("[开动施完]工|[进到入]场|开挖|动土")
 _AHEAD = affirmed("(?:先行?|提前|标前已?)(?:[开动施]工|进场|建)|补办?(?:招标|比选|手续)")
 
 
