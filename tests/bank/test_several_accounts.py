@@ -6,6 +6,7 @@ import pytest
 
 from generator._internal.bank.lines import Override
 from generator._internal.bank.reconcile import reconciliations
+from generator._internal.bank.sheets import sheets_of, sheets_text
 from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
 from generator._internal.model.flag import Flag
 from tests.support.bank import export, export_rows
@@ -154,3 +155,22 @@ def test_a_flag_names_the_equal_row_of_a_month_without_a_statement(tmp_path):
     (flag,) = _flags(OnlyAtBank, books)
 
     assert "2026-02-27" in flag.message and flag.is_likely
+
+
+@pytest.mark.parametrize(("paid", "words"), [("永固砂石厂", "可能就是它"), ("钱多多", "不是账上写的那一个")])
+def test_the_month_before_the_first_statement_is_a_gap_too(tmp_path, paid, words):
+    village = Village(tmp_path, "2026-01-28,付永固砂石厂砂石款,维修养护,,4800", end="2026-03")
+    moves = [("2026-02-03", -4800, f"转账@{paid}")]
+    village.bring(export(export_rows(OPENING - 2000, moves)), Override.NEW_ACCOUNT, Override.WHOLE)
+    (line,), (balance,) = (_flags(rule, village.books()) for rule in (OnlyAtBank, BankBalanceDiffers))
+
+    assert words in line.message and balance.is_likely and "银行比账上" not in balance.message
+
+
+def test_a_match_with_a_month_that_has_no_statement_is_called_provisional(tmp_path):
+    village = Village(tmp_path, "2026-02-03,付永固砂石厂砂石款,维修养护,,3310")
+    results = village.bring(
+        export(export_rows(OPENING, [("2026-01-29", -3310, "砂石款@永固砂石厂")])), Override.WHOLE
+    )
+
+    assert "暂算对上" in "".join(sheets_text("xi", sheets_of(results, ())))

@@ -21,6 +21,7 @@ from generator._internal.flags.payments.open_advances import OpenAdvance
 from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
 from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
 from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.flags.works.overruns import SettlementAboveContract
 from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
@@ -337,3 +338,26 @@ def test_a_large_tract_is_asked_about_just_inside_both_lines(tmp_path, area, cou
         )
         == count
     )
+
+
+@pytest.mark.parametrize(
+    ("summary", "expected"),
+    [
+        ("钱有福暂借款（工程结算时扣回）", ["flag 4500"]),
+        ("钱有福借款，从工程款中抵扣", ["flag 4500"]),
+        ("暂借钱有福工程结算款", ["flag 4500"]),
+        ("钱有福预支报销款", ["note 4500"]),
+        ("钱有福暂借冲工程款", ["note 4500"]),
+        ("归还钱有福借款", []),
+    ],
+)
+def test_a_word_for_settling_hides_no_loan_that_stands_before_it(tmp_path, summary, expected):
+    assert (
+        said(OpenAdvance(), booked(tmp_path, {}, f"2026-03-05,{summary},其他支出,,4500,钱有福")) == expected
+    )
+
+
+def test_three_instalments_within_weeks_are_noted(tmp_path):
+    entries = (f"2026-03-{day},护栏款（分期）,维修养护,,48{day},宏达五金店" for day in (10, 20, 30))
+
+    assert said(SplitSpending(), booked(tmp_path, {}, *entries)) == ["note 14460"]

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 
 from generator._internal.bank.bank_ledger import LedgerMonth
+from generator._internal.bank.contradictions import NEAR_DAYS
 from generator._internal.bank.lines import BankAccount, Line, Statement, total
 from generator._internal.bank.match_lines import Matching
 from generator._internal.bank.pair_lines import grouped, nearest_equal
@@ -36,6 +37,7 @@ class Coverage:
                 self.runs.append([month])
         self._ends = [month.end for month in months if month.following not in self.statements]
         whole = {m for m in months if m >= max(begun, default=m) and not self.lacking(m)}
+        self._whole = {month.start for month in whole}
         self._sure = {month.start for month in whole if month.following in whole}
 
     def lacking(self, month: Period) -> tuple[BankAccount, ...]:
@@ -54,6 +56,19 @@ class Coverage:
             if row := nearest_equal(line, by_amount.get(line.amount, ())):
                 by_amount[line.amount].remove(row)
         return {row for own in by_amount.values() for row in own}
+
+    def has_open_start(self, matching: Matching, ledger: Mapping[Period, LedgerMonth]) -> bool:
+        """Return whether an unmatched line may have its counterpart before the first statement."""
+        start = next(iter(self.statements)).start
+        earlier = (x for p, month in ledger.items() if p.end < start for x in month.lines)
+        rows = grouped(earlier, lambda row: row.amount)
+        return any((row.day - start).days < NEAR_DAYS for row in matching.book) or any(
+            nearest_equal(line, rows.get(line.amount, ())) for line in matching.bank
+        )
+
+    def is_whole(self, day: date) -> bool:
+        """Return whether the month of ``day`` has the statements of all accounts that had money."""
+        return day.replace(day=1) in self._whole
 
     def last_day(self, match: Sequence[Line]) -> date:
         """Return the last day of the statements that follow a match's lines without a month's gap."""

@@ -32,7 +32,8 @@ class Outstanding(NamedTuple):
 
     ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
     An explanation holds up to the month for which it was given, unless the line ``is_settled``: cancelled by
-    other explained lines. It ``is_undone`` if its whole match is on its own side.
+    other explained lines. It ``is_undone`` if its whole match is on its own side, and ``is_provisional``
+    if a missing statement may hold the true line of a later row.
     """
 
     line: Line
@@ -41,6 +42,7 @@ class Outstanding(NamedTuple):
     explanation: Explanation | None = None
     is_settled: bool = False
     is_undone: bool = False
+    is_provisional: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -55,7 +57,8 @@ class Reconciliation(NamedTuple):
     if neither a statement's own figures nor the next one show that no line is missing there. ``unproved``
     are the matches that nobody is asked about, and that rest on amount and day alone. ``earlier`` are the
     ledger's rows of former months that match its lines. ``matches`` are all that have a line in it.
-    It ``follows_gap`` if a statement is missing between the first month and this.
+    It ``follows_gap`` if a statement is missing between the first month and this, and ``has_open_start``
+    if an open line may belong to the time before the first.
     """
 
     entity: str
@@ -71,6 +74,7 @@ class Reconciliation(NamedTuple):
     earlier: tuple[Line, ...] = ()
     matches: tuple[tuple[Line, ...], ...] = ()
     follows_gap: bool = False
+    has_open_start: bool = False
 
     @property
     def bank_balance(self) -> Decimal:
@@ -95,7 +99,8 @@ class Reconciliation(NamedTuple):
     @property
     def is_difference_unsure(self) -> bool:
         """Return whether a missing statement or its month's rows may have settled what counts as open."""
-        return self.follows_gap and any(not (x.later or x.is_settled) for x in self.outstanding)
+        is_cut = self.follows_gap or (self.has_open_start and bool(self.difference))
+        return is_cut and any(not (x.later or x.is_settled) for x in self.outstanding)
 
     @property
     def explained(self) -> int:
@@ -168,6 +173,7 @@ def _reconcile_entity(
     explanations: Sequence[Explanation],
 ) -> Iterator[Reconciliation]:
     matching, by_month = seen.match(ledger), seen.statements
+    has_open_start = bool(by_month) and seen.has_open_start(matching, ledger)
     explained = {explanation.reference: explanation for explanation in explanations}
     left = references(entity, [*matching.bank, *matching.book])
     # Each line's explanations, by the last month for which they hold.
@@ -189,7 +195,12 @@ def _reconcile_entity(
         for match in crossing:
             if later := tuple(line for line in match if line.day > month.end):
                 is_undone = len({bool(x.row) for x in match}) == 1
-                items += (Outstanding(x, later, is_undone=is_undone) for x in match if x.day <= month.end)
+                is_provisional = any(x.row and not seen.is_whole(x.day) for x in later)
+                items += (
+                    Outstanding(x, later, is_undone=is_undone, is_provisional=is_provisional)
+                    for x in match
+                    if x.day <= month.end
+                )
         items.sort(key=lambda item: item.line.day)
         start, end = month.start, month.end
         following = {s.account: s.opening for s in own if s.month == month.following}
@@ -212,6 +223,7 @@ def _reconcile_entity(
             ),
             own_matches,
             run is not seen.runs[0],
+            has_open_start,
         )
 
 

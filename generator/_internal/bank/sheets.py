@@ -225,9 +225,8 @@ def _item(item: Outstanding, equal: Line | None) -> SheetItem:
         undone = (
             _("{day} 账上冲销，银行没有这一笔") if line.row else _("{day} 在银行一出一进相抵，没有对到账上")
         )
-        state = (undone if item.is_undone else _("{day} 已对上")).format(
-            day=max(other.day for other in item.later)
-        )
+        matched = _("{day} 暂算对上，那个月的对账单还不全") if item.is_provisional else _("{day} 已对上")
+        state = (undone if item.is_undone else matched).format(day=max(other.day for other in item.later))
     elif said is not None:
         state = _said(said)
     elif equal is not None and (reason := contradiction((line, equal))):

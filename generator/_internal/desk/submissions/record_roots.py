@@ -213,6 +213,7 @@ def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
             _(
                 "{folder} 不在 git 仓库里，提交没有地方存。请管理员在这个文件夹里运行 "
                 "git init、git add . 和 git commit，再来用。"
+                "生成的文件（build/、site/）和不公开的目录，要先写进 .gitignore。"
             ).format(folder=config.root.name)
         )
     yield RecordRoot(repo_root, Repository(repo_root))

@@ -405,6 +405,6 @@ class BankBalanceDiffers(_BankFlag):
                     abs(result.difference),
                     message,
                     rows,
-                    is_likely=result.awaits_statement or result.follows_gap,
+                    is_likely=result.awaits_statement or result.follows_gap or result.is_difference_unsure,
                     is_dated=False,
                 )

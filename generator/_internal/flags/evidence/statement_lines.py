@@ -68,6 +68,8 @@ def said_of_gap(books: Books, result: Reconciliation, line: Line) -> str:
     months = books.once(bank_ledger).get(result.entity, {})
     unseen = sorted(months.keys() - {x.month for x in seen})
     row = nearest_equal(line, (x for month in unseen for x in months[month].lines))
+    if row and contradiction((line, row)):
+        return said_of_equal(line, row)
     return (
         _("账上 {day} 有金额相同的一笔，可能就是它；那个月的对账单还没有交来。").format(day=row.day)
         if row

@@ -68,7 +68,7 @@ class LongCheapLease(RedFlag):
         "没有写租金的，列为没有比对。已经到期、「状态」写着已终止的合同不查。"
         "写着已终止、最新的表里却还收着全年租金的，照样查。"
         "每亩每年不超过 {token_per_mu} 元的，{token_years} 年以上就问。"
-        "{large_area} 亩以上、每亩不超过 {per_mu} 元的，也是这样。"
+        "{large_area} 亩以上、每亩不超过 {large_per_mu} 元的，也是这样。"
         "到期是指在最新的合同表那一年以前到期。租金低而看不出期限的，列为没有比对。"
         "没有写年租金的，"
         "用合同总额、单价或本年应收来算。有租金、而当时的会议记录不在这里的，列为没有比对。"
@@ -92,6 +92,7 @@ class LongCheapLease(RedFlag):
     per_mu: Decimal = Decimal(50)
     yearly: Decimal = Decimal(1200)
     large_area: int = 500
+    large_per_mu: Decimal = Decimal(20)
     token_years: int = 10
     token_per_mu: Decimal = Decimal(5)
 
@@ -106,7 +107,7 @@ class LongCheapLease(RedFlag):
         return lease.rent <= self._token_rate(lease) * lease.area
 
     def _token_rate(self, lease: Lease) -> Decimal:
-        return self.per_mu if (lease.area or ZERO) >= self.large_area else self.token_per_mu
+        return self.large_per_mu if (lease.area or ZERO) >= self.large_area else self.token_per_mu
 
     def is_long(self, lease: Lease) -> bool:
         """Return whether a contract is that long."""

@@ -104,7 +104,7 @@ def undecided(books: Books, row: Row, about: str, amount: Decimal | None, day: d
         limit = limit_of(meeting, about)[0]
         if amount and limit and amount > limit * OVERRUN:
             return _("读到同意的只有 {amount} 元").format(amount=money(limit))
-        return _("日子、事情或条件和这里写的对不上")
+        return _("看不出它决定的就是这里写的这一件")
 
     return uncounted(books, row, names, why)
 

@@ -53,11 +53,11 @@ _LOAN_AS_TOPIC = lazy_regex("(?<![暂预出挪])借款(?!.*(?:用于|[交缴付�
 _PREPAID = lazy_regex("预[付拨]|(?<![优首率])先[付拨]")
 # A settlement that is only promised.
 _LATER = lazy_regex(
-    "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|届时|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
+    "(?:[,;(]|先行?[支付拨领])[^,;]*?(?:后|待|再|回来|(?<![临暂同])时|从[^,;]*扣|下月|[年月]底|约定|据实|凭票|多退)[^;]*"
 )
 # What follows 借给, and a loan's purpose and interest in a clause of their own, are its terms.
 _LENT_TO = lazy_regex("^[付支]?(?:[借贷][给予]|出借)(?!本?村(?!民)|集体)")
-_TERMS = lazy_regex("(?:用于|[,;(][^,;]*息)[^,;]*")
+_TERMS = lazy_regex("结算款|(?:用于|[,;(][^,;]*息)[^,;]*")
 # The account that a payment is booked to, which may hold a loan or anything else that is owed.
 RECEIVABLE = lazy_regex("其[他它]应收|内部往来")
 # What a payment says of its own return, which only another entry can show.
@@ -108,6 +108,13 @@ def own_words(summary: str) -> str:
 def _without_drawing(summary: str) -> str:
     rest, count = _TO_ACCOUNT.subn("", summary)
     return _DRAWS.sub("", rest) if count else summary
+
+
+def is_lent_or_settled(entry: LedgerEntry) -> bool:
+    """Return whether a summary speaks of an advance first and of settling after it, and may mean either."""
+    lent = ADVANCE.search(entry.summary)
+    after = NO_ADVANCE.search(entry.summary) if lent and "息" not in entry.summary else None
+    return bool(lent and after and after.start() >= lent.end()) and not is_lent(entry)
 
 
 def prepayments(books: Books) -> Iterator[LedgerEntry]:

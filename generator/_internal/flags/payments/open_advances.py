@@ -32,6 +32,7 @@ from generator._internal.flags.payments.loan_words import (
     SIGNED_FOR,
     is_advance,
     is_lent,
+    is_lent_or_settled,
     is_to_come_back,
     is_unaccounted,
     own_words,
@@ -173,6 +174,9 @@ class OpenAdvance(RedFlag):
             "有的支出写着还要报账、结算或多退少补，没有附票据；看不出是不是有人先领了钱，没有当作预支。"
         )
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in awaited if not e.row.receipts])
+        both = (e for e in books.payments if is_lent_or_settled(e) and e.row not in returned)
+        reason = _("有的支出先写着借款、预支，又写着报销、结算或退还，没有对上以前的预支；也可能是借出的钱。")
+        yield from self.unproved(books, reason, [(e.row, e.amount) for e in both])
         promised = (e for e in books.payments if is_to_come_back(e.summary, e.remark) and not is_lent(e))
         reason = _("有的支出写着以后要还或退回，看不出是谁还给谁、还的是不是钱，没有当作借出的钱。")
         yield from self.unproved(books, reason, [(e.row, e.amount) for e in promised])

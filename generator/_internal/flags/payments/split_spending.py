@@ -55,7 +55,7 @@ from generator._internal.model.flag import Flag, NotCompared, without_covered
 
 # The shares of the line from which a payment counts, and from which it is just under it.
 _COUNTS, _JUST_UNDER = Decimal("0.4"), Decimal("0.8")
-_YEAR, _SOON, _AT_ONCE = 365, 14, 3
+_YEAR, _WEEKS, _SOON, _AT_ONCE = 365, 28, 14, 3
 # So many payments to one payee are listed whatever their size and words.
 _BUNCH = 3
 # From this many 元 a smaller payment to the same payee may be the rest of a price.
@@ -94,7 +94,7 @@ class SplitSpending(RedFlag):
         "摘要相同、3 天内付给不同收款方的：三笔以上都在八成以上、有三种以上钱数，"
         "那几天又没有别的同样摘要的，也算；"
         "其余列为没有比对。收款方和摘要都不同的，查不出来。已经还清的借款不算。"
-        "按上面不查的，14 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
+        "按上面不查的，28 天内付给同一个收款方三笔以上、加起来超过 {large_expense} 元，"
         "又没有写不同月份、对不上别的表的，列为没有比对。"
         "一年内付给同一个收款方（不知道的，看摘要是否相同）三笔以上、每笔都在限额的八成到十成之间的，"
         "不论相隔多久，同样列出；报酬和上面只凭字面就不查的除外。"
@@ -134,7 +134,7 @@ class SplitSpending(RedFlag):
         )
         yield from self.unproved(books, reason, list(unsure.items()))
         asked = {(row.stem, row.line) for flag in flags for row in flag.rows}
-        reason = _("有的收款方半个月内收了三笔以上，加起来超过限额，看不出是不是一件事拆开付的。")
+        reason = _("有的收款方四周以内收了三笔以上，加起来超过限额，看不出是不是一件事拆开付的。")
         bunched = list(self._bunched(books, asked))
         for own in bunched:
             yield from self.unproved(books, reason, [(one.row, one.amount) for one in own])
@@ -178,7 +178,7 @@ class SplitSpending(RedFlag):
             ]
             found: dict[LedgerEntry, None] = {}
             for day in dict.fromkeys(one.day for one in left):
-                group = between(left, day, day + timedelta(_SOON))
+                group = between(left, day, day + timedelta(_WEEKS))
                 if (
                     len(group) >= _BUNCH
                     and total_of(group) > self.large_expense
