@@ -53,7 +53,7 @@ def test_a_flag_on_the_balance_says_that_an_account_is_missing_and_which_side_ha
     village = Village(tmp_path, "2026-01-28,电费,水电费,,31", "2026-02-27,水费,水电费,,17")
     books = _bring(village, [("2026-01-28", -31, "电费@")], [("2026-02-27", -17, "水费@")])
 
-    flag = next(BankBalanceDiffers().find(books))
+    flag = _flags(BankBalanceDiffers, books)[0]
 
     assert "还缺一个账户" in flag.message and "银行比账上少" in flag.message and flag.is_likely
 
@@ -154,7 +154,7 @@ def test_a_flag_names_the_equal_row_of_a_month_without_a_statement(tmp_path):
     )
     (flag,) = _flags(OnlyAtBank, books)
 
-    assert "2026-02-27" in flag.message and flag.is_likely
+    assert "2026-02-27" in flag.message and flag.is_likely and len(flag.rows) == 2
 
 
 @pytest.mark.parametrize(("paid", "words"), [("永固砂石厂", "可能就是它"), ("钱多多", "不是账上写的那一个")])
@@ -174,3 +174,19 @@ def test_a_match_with_a_month_that_has_no_statement_is_called_provisional(tmp_pa
     )
 
     assert "暂算对上" in "".join(sheets_text("xi", sheets_of(results, ())))
+
+
+@pytest.mark.parametrize("taken", [0, 150000])
+def test_an_account_without_statements_hides_no_shortage_of_another(tmp_path, taken):
+    entries = "2026-01-28,电费,水电费,,31", "2026-01-28,水费,水电费,,17", "2026-03-28,电费,水电费,,32"
+    village = Village(tmp_path, *entries, end="2026-03")
+    _bring(village, [("2026-01-28", -31, "电费@")], [("2026-01-28", -17, "水费@")])
+    village.bring(export(export_rows(OPENING - 9031 - taken, [("2026-03-28", -32, "电费@")])), Override.WHOLE)
+
+    assert [flag.amount for flag in _flags(BankBalanceDiffers, village.books())] == [taken] * bool(taken)
+
+
+def test_a_transfer_to_the_villages_own_name_may_end_in_a_statement_that_is_not_here(tmp_path):
+    (flag,) = _flags(OnlyAtBank, _without_february(tmp_path, [], [("2026-01-31", -2000, f"转账@{OWN}")], 0))
+
+    assert flag.is_likely and "本村的户名" in flag.message

@@ -164,7 +164,7 @@ def _other_party(row: Line, bank: Sequence[Line]) -> str:
         fits = [{name for name in names for cell in own if may_be(name, cell)} for own in cells]
         if names and not (set().union(*fits) == set(names) and (is_open or all(fits))):
             if not any(x.party for x in bank):
-                return N_("账上写了对方，银行没有给出，或没有读出")
+                return N_("账上或发票上写了对方，银行没有给出，或没有读出")
             if all(is_go_between(x.party) for x in bank):
                 return N_("银行的对方是财政所、银行或支付平台，看不出是不是账上的那一个")
             return reason

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, timedelta
+from decimal import Decimal
 
 from generator._internal.bank.bank_ledger import LedgerMonth
 from generator._internal.bank.contradictions import NEAR_DAYS
@@ -40,10 +41,10 @@ class Coverage:
         self._whole = {month.start for month in whole}
         self._sure = {month.start for month in whole if month.following in whole}
 
-    def lacking(self, month: Period) -> tuple[BankAccount, ...]:
-        """Return the accounts that had money when last seen, and have no statement of ``month``."""
+    def lacking(self, month: Period) -> dict[BankAccount, Decimal]:
+        """Return the accounts that have no statement of ``month``, with the money they had when last seen."""
         last = {statement.account: statement for statement in self._own if statement.month <= month}
-        return tuple(account for account, seen in last.items() if seen.month < month and seen.closing)
+        return {account: x.closing for account, x in last.items() if x.month < month and x.closing}
 
     def dropped(self, matching: Matching, run: Sequence[Period]) -> set[Line]:
         """Return the unmatched rows before ``run`` that a missing statement may hold.

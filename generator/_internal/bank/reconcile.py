@@ -58,7 +58,8 @@ class Reconciliation(NamedTuple):
     are the matches that nobody is asked about, and that rest on amount and day alone. ``earlier`` are the
     ledger's rows of former months that match its lines. ``matches`` are all that have a line in it.
     It ``follows_gap`` if a statement is missing between the first month and this, and ``has_open_start``
-    if an open line may belong to the time before the first.
+    if an open line may belong to the time before the first. ``lacking_balance`` is what the lacking
+    accounts had when last seen.
     """
 
     entity: str
@@ -75,6 +76,7 @@ class Reconciliation(NamedTuple):
     matches: tuple[tuple[Line, ...], ...] = ()
     follows_gap: bool = False
     has_open_start: bool = False
+    lacking_balance: Decimal = ZERO
 
     @property
     def bank_balance(self) -> Decimal:
@@ -99,7 +101,7 @@ class Reconciliation(NamedTuple):
     @property
     def is_difference_unsure(self) -> bool:
         """Return whether a missing statement or its month's rows may have settled what counts as open."""
-        is_cut = self.follows_gap or (self.has_open_start and bool(self.difference))
+        is_cut = self.follows_gap or (self.has_open_start and bool(self.difference + self.lacking_balance))
         return is_cut and any(not (x.later or x.is_settled) for x in self.outstanding)
 
     @property
@@ -213,7 +215,7 @@ def _reconcile_entity(
             by_month[month],
             ledger[month],
             tuple(items),
-            seen.lacking(month),
+            tuple(seen.lacking(month)),
             sum(gaps, ZERO),
             tuple(questions_of(month, own, asked, explained)),
             any(s.has_open_end and s.account not in following for s in by_month[month]),
@@ -224,6 +226,7 @@ def _reconcile_entity(
             own_matches,
             run is not seen.runs[0],
             has_open_start,
+            sum(seen.lacking(month).values(), ZERO),
         )
 
 

@@ -35,6 +35,7 @@ from generator._internal.flags.evidence.statement_lines import (
     said_of_twin,
     statement_row,
     unmatched_items,
+    unseen_equal,
 )
 from generator._internal.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
 from generator._internal.flags.unseen_records import months_named
@@ -209,11 +210,19 @@ class OnlyAtBank(_BankFlag):
                     message += said_of_equal(lines[0], equal)
                     message += _("请先问这两笔是不是一回事，钱实际给了谁、从谁来。")
                     lines.append(equal)
+                elif gap and (unseen := unseen_equal(books, result, lines[0])):
+                    lines.append(unseen)
                 if group is not charges and not is_next_month(result, equal):
                     message += gap or said_of_next_month(books, result)
                 message += "" if group is charges else said_of_opposite(books, result, lines[0])
                 message += said_of_officer(books, lines) + said_of_twin(books, result, lines[0])
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
+                if (
+                    is_own := group is not charges
+                    and bool(lines[0].party)
+                    and not (lines[0].outsider or equal)
+                ):
+                    message += _("对方是本村的户名，另一头可能在别的账户、别的主体或没有交来的对账单里。")
                 message += _("对账时有过说明。") if all(item.explanation for item in group) else ""
                 rows = tuple(row_of(books, line) for line in lines)
                 yield Flag(
@@ -224,7 +233,7 @@ class OnlyAtBank(_BankFlag):
                     amount,
                     message,
                     rows,
-                    bool(gap),
+                    bool(gap) or is_own,
                 )
 
     def _to_unnamed_officers(self, books: Books, matches: Iterable[Sequence[Line]]) -> Iterator[Flag]:
@@ -376,9 +385,14 @@ class BankBalanceDiffers(_BankFlag):
         if months := sorted({x.month for x in results if x.is_difference_unsure and not x.difference}):
             yield self.not_compared(books, months_named(months) + _("：") + _(UNSURE_DIFFERENCE))
         last: dict[str, Decimal] = {}
-        for result in (result for result in results if not result.lacking):
-            difference, last[result.entity] = last.get(result.entity), result.difference
-            if result.difference and result.difference != difference:
+        reason = _("{month}还缺一个账户的对账单，没有比对")
+        yield from (
+            self.not_compared(books, reason.format(month=x.month.title)) for x in results if x.lacking
+        )
+        for result in results:
+            difference = result.difference + result.lacking_balance
+            before, last[result.entity] = last.get(result.entity), difference
+            if difference and difference != before:
                 message = _(
                     "{entity} {day} 账面余额 {book} 元，银行余额 {bank} 元，算上未达账项还差 {amount} 元。"
                 ).format(
@@ -386,15 +400,20 @@ class BankBalanceDiffers(_BankFlag):
                     day=result.month.end,
                     book=money(result.ledger.closing),
                     bank=money(result.bank_balance),
-                    amount=money(abs(result.difference)),
+                    amount=money(abs(difference)),
                 )
-                side = _("银行比账上少。") if result.difference < 0 else _("银行比账上多。")
+                side = _("银行比账上少。") if difference < 0 else _("银行比账上多。")
                 message += _(UNSURE_DIFFERENCE) if result.is_difference_unsure else side
-                if difference:
-                    message += _("上一次对账时差的是 {amount} 元。").format(amount=money(abs(difference)))
+                if before:
+                    message += _("上一次对账时差的是 {amount} 元。").format(amount=money(abs(before)))
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
+                if result.lacking:
+                    said = _(
+                        "算差额时，给银行一边加了它最后一份对账单的余额 {amount} 元；它现在有多少，不知道。"
+                    )
+                    message += said.format(amount=money(result.lacking_balance))
                 if result.follows_gap and not result.is_difference_unsure:
-                    message += _("此前有的对账单没有交来，差额可能出在那里，也可能和那时的疑点是同一笔钱。")
+                    message += _("此前有的对账单没有交来，差额可能出在那里；那时另有疑点的，可能是同一笔钱。")
                 rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"
                 yield Flag(
@@ -402,7 +421,7 @@ class BankBalanceDiffers(_BankFlag):
                     books.village.slug,
                     subject,
                     result.month.end,
-                    abs(result.difference),
+                    abs(difference),
                     message,
                     rows,
                     is_likely=result.awaits_statement or result.follows_gap or result.is_difference_unsure,

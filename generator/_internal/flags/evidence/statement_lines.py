@@ -59,15 +59,20 @@ def said_of_equal(line: Line, other: Line) -> str:
     return said.format(day=other.day, reason=_(contradiction((line, other)) or N_("看不出是同一笔")))
 
 
+def unseen_equal(books: Books, result: Reconciliation, line: Line) -> Line | None:
+    """Return the nearest row of the same amount in the months that have no statement."""
+    months = books.once(bank_ledger).get(result.entity, {})
+    seen = {x.month for x in books.once(reconciliations) if x.entity == result.entity}
+    return nearest_equal(line, (x for month in sorted(months.keys() - seen) for x in months[month].lines))
+
+
 def said_of_gap(books: Books, result: Reconciliation, line: Line) -> str:
     """Return that the counterpart of ``line`` may be in a month whose statements are not all here."""
     seen = [x for x in books.once(reconciliations) if x.entity == result.entity]
     if line.row:
         is_seen = any(x.month.following == result.month and not x.awaits_statement for x in seen)
         return "" if is_seen or not result.difference else _("上个月的对账单不全或没有交来，也可能在那里。")
-    months = books.once(bank_ledger).get(result.entity, {})
-    unseen = sorted(months.keys() - {x.month for x in seen})
-    row = nearest_equal(line, (x for month in unseen for x in months[month].lines))
+    row = unseen_equal(books, result, line)
     if row and contradiction((line, row)):
         return said_of_equal(line, row)
     return (
