@@ -190,3 +190,21 @@ def test_a_transfer_to_the_villages_own_name_may_end_in_a_statement_that_is_not_
     (flag,) = _flags(OnlyAtBank, _without_february(tmp_path, [], [("2026-01-31", -2000, f"转账@{OWN}")], 0))
 
     assert flag.is_likely and "本村的户名" in flag.message
+
+
+@pytest.mark.parametrize("moved", [-4000, -4900])
+def test_a_sheet_after_a_gap_says_that_it_dropped_the_open_rows(tmp_path, moved):
+    books = _without_february(tmp_path, ["2026-01-18,买砂石,维修养护,,4900"], [], moved)
+    sheets = sheets_of(reconciliations(books), ())
+
+    assert ["没有再列" in "".join(sheet.notes) for sheet in sheets] == [False, True]
+
+
+def test_the_note_on_an_account_without_statements_has_its_money(tmp_path):
+    entries = "2026-01-28,电费,水电费,,31", "2026-01-28,水费,水电费,,17", "2026-02-27,电费,水电费,,32"
+    first = [("2026-01-28", -31, "电费@"), ("2026-02-27", -32, "电费@")]
+    (note,) = BankBalanceDiffers().find(
+        _bring(Village(tmp_path, *entries), first, [("2026-01-28", -17, "水费@")])
+    )
+
+    assert note.amount == 8983 and "尾号 9999" in note.reason

@@ -24,6 +24,10 @@ from generator._internal.records.invoice_file import village_invoices
 UNSURE_DIFFERENCE = N_(
     "此前缺对账单，有的未达账项可能已经在那里结了，所以到底差多少、哪一边少，都不能肯定；请先补齐对账单。"
 )
+DROPPED_ROWS = N_(
+    "此前缺过对账单。那个月和它前一个月账上没有对上的各笔，多数没有再列，当作银行已经收付；"
+    "其实没有的，就混在差额里。"
+)
 _PAY_TABLES = ("cadre_pay", "subsidy", "distribution", "land_compensation", "welfare_list")
 
 

@@ -14,7 +14,7 @@ from generator._internal.bank.contradictions import contradiction
 from generator._internal.bank.lines import Line, LineKind, size_of, total
 from generator._internal.bank.pair_lines import grouped, nearest_equal
 from generator._internal.bank.questions import Question
-from generator._internal.bank.reconcile import UNSURE_DIFFERENCE, Outstanding, Reconciliation
+from generator._internal.bank.reconcile import DROPPED_ROWS, UNSURE_DIFFERENCE, Outstanding, Reconciliation
 from generator._internal.checks.books.named_party import is_firm, is_go_between
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
@@ -162,6 +162,8 @@ def _notes(result: Reconciliation, mark: Mark | None) -> Iterator[str]:
         yield _("网页上还写着「已与银行对账」，重新对账以后才会撤下。")
     if result.is_difference_unsure:
         yield _(UNSURE_DIFFERENCE)
+    if result.follows_gap:
+        yield _(DROPPED_ROWS)
     if result.has_open_end:
         yield _("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。")
 

@@ -12,7 +12,13 @@ from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.contradictions import CHARGES, is_others_charge
 from generator._internal.bank.lines import BankError, Line, size_of
 from generator._internal.bank.marks import standing_marks
-from generator._internal.bank.reconcile import UNSURE_DIFFERENCE, Outstanding, Reconciliation, reconciliations
+from generator._internal.bank.reconcile import (
+    DROPPED_ROWS,
+    UNSURE_DIFFERENCE,
+    Outstanding,
+    Reconciliation,
+    reconciliations,
+)
 from generator._internal.bank.sheets import side_of
 from generator._internal.checks.books.named_party import payees_named
 from generator._internal.checks.books.village_books import LEDGER, Books
@@ -385,10 +391,13 @@ class BankBalanceDiffers(_BankFlag):
         if months := sorted({x.month for x in results if x.is_difference_unsure and not x.difference}):
             yield self.not_compared(books, months_named(months) + _("：") + _(UNSURE_DIFFERENCE))
         last: dict[str, Decimal] = {}
-        reason = _("{month}还缺一个账户的对账单，没有比对")
-        yield from (
-            self.not_compared(books, reason.format(month=x.month.title)) for x in results if x.lacking
-        )
+        awaited: dict[tuple[str, Decimal], list[Period]] = {}
+        for one in (one for one in results if one.lacking):
+            accounts = _("、").join(account.title for account in one.lacking)
+            awaited.setdefault((accounts, one.lacking_balance), []).append(one.month)
+        for (accounts, held), months in awaited.items():
+            reason = _("{account}最后一份对账单上还有钱，却没有 {months} 的对账单，不知道钱还在不在。")
+            yield self.not_compared(books, reason.format(account=accounts, months=months_named(months)), held)
         for result in results:
             difference = result.difference + result.lacking_balance
             before, last[result.entity] = last.get(result.entity), difference
@@ -412,8 +421,7 @@ class BankBalanceDiffers(_BankFlag):
                         "算差额时，给银行一边加了它最后一份对账单的余额 {amount} 元；它现在有多少，不知道。"
                     )
                     message += said.format(amount=money(result.lacking_balance))
-                if result.follows_gap and not result.is_difference_unsure:
-                    message += _("此前有的对账单没有交来，差额可能出在那里；那时另有疑点的，可能是同一笔钱。")
+                message += _(DROPPED_ROWS) if result.follows_gap else ""
                 rows = tuple(statement_row(books, statement) for statement in result.statements)
                 subject = f"{result.entity}/{result.month.text}"
                 yield Flag(
