@@ -198,6 +198,7 @@ def test_a_sheet_after_a_gap_says_that_it_dropped_the_open_rows(tmp_path, moved)
     sheets = sheets_of(reconciliations(books), ())
 
     assert ["没有再列" in "".join(sheet.notes) for sheet in sheets] == [False, True]
+    assert "银行比账上" not in repr(_flags(BankBalanceDiffers, books))
 
 
 def test_the_note_on_an_account_without_statements_has_its_money(tmp_path):

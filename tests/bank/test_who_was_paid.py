@@ -521,3 +521,10 @@ def test_a_refunds_red_invoice_is_taken_off_the_payments(tmp_path, billed, short
     private = {f"_invoices/{key[0]}.csv": invoice_content({key: own}).decode() for key, own in read.items()}
 
     assert [flag.amount for flag in village_flags(books_of(tmp_path, files, private=private)).flags] == short
+
+
+def test_a_share_that_went_to_a_stranger_is_not_said_to_be_unpaid(tmp_path):
+    moves = [("2026-01-05", -46, "运费@张小一"), ("2026-01-05", -400, "运费@钱小四")]
+    _flags, notes = looked_at(tmp_path, ["2026-01-05,付张小一、王小二运费,其他支出,,446"], moves)
+
+    assert "银行的收款人里没有" in repr(notes) and "没有付给别人" not in repr(notes)

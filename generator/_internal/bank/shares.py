@@ -55,7 +55,7 @@ def too_few_paid(row: Line, paid: Sequence[Line], unnamed: int) -> str:
     if len(parties) + unnamed < heads:
         return N_("账上是发给几个人或几户的，银行的收款人没有这么多")
     if not unnamed and _names_more(row, [plain(x) for x in parties]):
-        return N_("摘要或备注里像是还有别人的一份，银行没有付给别人")
+        return N_("按摘要或备注像是该得一份的人，有的在银行的收款人里没有")
     return ""
 
 

@@ -337,7 +337,9 @@ class OnlyInLedger(_BankFlag):
             is_sure = (result.entity, result.month.following) in seen
             unmatched = unmatched_items(result, in_ledger=True)
             items = [item for item in unmatched if is_sure or item.is_open]
-            reason = _("账上有、银行没有的几笔，只有对账时的说明；下个月的对账单还没有交来，无法核对。")
+            reason = _(
+                "账上有、银行没有的几笔，只有对账时的说明；下个月的对账单还没有交来或没有交齐，无法核对。"
+            )
             yield from self.let_pass(books, reason, [x for x in unmatched if not (is_sure or x.is_open)])
             yield from self.cancelled(books, result, in_ledger=True)
             if not _is_overdue(books, result):
@@ -354,7 +356,7 @@ class OnlyInLedger(_BankFlag):
                 message += said_of_equal(line, equal) + said_of_officer(books, [equal]) if equal else ""
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 if not is_sure:
-                    message += _("下个月的对账单还没有交来，可能在那里。")
+                    message += _("下个月的对账单还没有交来或没有交齐，可能在那里。")
                 elif not is_next_month(result, equal):
                     message += _("下个月的对账单里也没有对得上的。")
                 gap = "" if equal else said_of_gap(books, result, line)
@@ -396,7 +398,7 @@ class BankBalanceDiffers(_BankFlag):
             accounts = _("、").join(account.title for account in one.lacking)
             awaited.setdefault((accounts, one.lacking_balance), []).append(one.month)
         for (accounts, held), months in awaited.items():
-            reason = _("{account}最后一份对账单上还有钱，却没有 {months} 的对账单，不知道钱还在不在。")
+            reason = _("{account}没有 {months} 的对账单；在这以前它还有钱，这期间的收付看不到。")
             yield self.not_compared(books, reason.format(account=accounts, months=months_named(months)), held)
         for result in results:
             difference = result.difference + result.lacking_balance
@@ -412,13 +414,13 @@ class BankBalanceDiffers(_BankFlag):
                     amount=money(abs(difference)),
                 )
                 side = _("银行比账上少。") if difference < 0 else _("银行比账上多。")
-                message += _(UNSURE_DIFFERENCE) if result.is_difference_unsure else side
+                message += _(UNSURE_DIFFERENCE) if result.is_difference_unsure or result.follows_gap else side
                 if before:
                     message += _("上一次对账时差的是 {amount} 元。").format(amount=money(abs(before)))
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 if result.lacking:
                     said = _(
-                        "算差额时，给银行一边加了它最后一份对账单的余额 {amount} 元；它现在有多少，不知道。"
+                        "算差额时，给银行一边加了它此前最近的余额 {amount} 元；它这个月底有多少，不知道。"
                     )
                     message += said.format(amount=money(result.lacking_balance))
                 message += _(DROPPED_ROWS) if result.follows_gap else ""
