@@ -209,3 +209,30 @@ def test_the_note_on_an_account_without_statements_has_its_money(tmp_path):
     )
 
     assert note.amount == 8983 and "尾号 9999" in note.reason
+
+
+def test_an_accounts_missing_months_include_those_that_all_accounts_lack(tmp_path):
+    entries = "2026-01-28,电费,水电费,,31", "2026-01-28,水费,水电费,,17", "2026-03-28,电费,水电费,,32"
+    village = Village(tmp_path, *entries, end="2026-04")
+    _bring(village, [("2026-01-28", -31, "电费@")], [("2026-01-28", -17, "水费@")])
+    village.bring(export(export_rows(OPENING - 9031, [("2026-03-28", -32, "电费@")])), Override.WHOLE)
+    (note,) = BankBalanceDiffers().find(village.books())
+
+    assert "2026-02、2026-03、2026-04" in note.reason
+
+
+def test_one_partys_row_is_named_months_away_though_its_month_has_no_statement(tmp_path):
+    village = Village(tmp_path, "2026-01-10,付水泥款,维修养护,,735", end="2026-06")
+    village.name("2026-01-10,735,宏达建材")
+    moves = [("2026-05-10", -735, "转账@宏达建材")]
+    village.bring(export(export_rows(OPENING, moves)), Override.NEW_ACCOUNT, Override.WHOLE)
+
+    assert "2026-01-10" in _flags(OnlyAtBank, village.books())[0].message
+
+
+def test_a_difference_that_changed_sides_is_said_to_have_moved(tmp_path):
+    village = Village(tmp_path, "2026-01-28,电费,水电费,,31", "2026-03-28,电费,水电费,,32", end="2026-03")
+    for opening, move in ((-3000, ("2026-01-28", -31, "电费@")), (2969, ("2026-03-28", -32, "电费@"))):
+        village.bring(export(export_rows(OPENING + opening, [move])), Override.WHOLE)
+
+    assert "6,000.00 元" in _flags(BankBalanceDiffers, village.books())[-1].message

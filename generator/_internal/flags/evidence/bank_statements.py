@@ -41,6 +41,7 @@ from generator._internal.flags.evidence.statement_lines import (
     said_of_twin,
     statement_row,
     unmatched_items,
+    unseen_after,
     unseen_equal,
 )
 from generator._internal.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
@@ -393,13 +394,13 @@ class BankBalanceDiffers(_BankFlag):
         if months := sorted({x.month for x in results if x.is_difference_unsure and not x.difference}):
             yield self.not_compared(books, months_named(months) + _("：") + _(UNSURE_DIFFERENCE))
         last: dict[str, Decimal] = {}
-        awaited: dict[tuple[str, Decimal], list[Period]] = {}
-        for one in (one for one in results if one.lacking):
-            accounts = _("、").join(account.title for account in one.lacking)
-            awaited.setdefault((accounts, one.lacking_balance), []).append(one.month)
-        for (accounts, held), months in awaited.items():
+        for statement, months in unseen_after(books, results):
             reason = _("{account}没有 {months} 的对账单；在这以前它还有钱，这期间的收付看不到。")
-            yield self.not_compared(books, reason.format(account=accounts, months=months_named(months)), held)
+            yield self.not_compared(
+                books,
+                reason.format(account=statement.account.title, months=months_named(months)),
+                statement.closing,
+            )
         for result in results:
             difference = result.difference + result.lacking_balance
             before, last[result.entity] = last.get(result.entity), difference
@@ -416,7 +417,9 @@ class BankBalanceDiffers(_BankFlag):
                 side = _("银行比账上少。") if difference < 0 else _("银行比账上多。")
                 message += _(UNSURE_DIFFERENCE) if result.is_difference_unsure or result.follows_gap else side
                 if before:
-                    message += _("上一次对账时差的是 {amount} 元。").format(amount=money(abs(before)))
+                    message += _("比起上一次对账，差额变动了 {amount} 元。").format(
+                        amount=money(abs(difference - before))
+                    )
                 message += _("这个月还缺一个账户的对账单。") if result.awaits_statement else ""
                 if result.lacking:
                     said = _(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.bank.bank_change import bank_folder
@@ -21,6 +21,7 @@ from generator._internal.checks.figures import money
 from generator._internal.flags.flagged_rows import flagged_row
 from generator._internal.messages import N_, _
 from generator._internal.model.flag import FlaggedRow, short_digest
+from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
 _WAGES = lazy_regex("工资|报酬|误工")
@@ -43,7 +44,10 @@ def _left_over(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
 
 def equal_to(books: Books, result: Reconciliation, line: Line) -> Line | None:
     """Return the other side's nearest unmatched line of the same amount."""
-    equal = books.once(_left_over)[result.entity][line.amount]
+    return _likeliest(line, books.once(_left_over)[result.entity][line.amount])
+
+
+def _likeliest(line: Line, equal: Sequence[Line]) -> Line | None:
     # One party's is named however far off.
     own = (x for x in equal if bool(x.row) != bool(line.row) and same_party(x.party, line.party))
     return nearest_equal(line, equal) or min(own, key=lambda x: days_apart(x, line), default=None)
@@ -63,7 +67,19 @@ def unseen_equal(books: Books, result: Reconciliation, line: Line) -> Line | Non
     """Return the nearest row of the same amount in the months that have no statement."""
     months = books.once(bank_ledger).get(result.entity, {})
     seen = {x.month for x in books.once(reconciliations) if x.entity == result.entity}
-    return nearest_equal(line, (x for month in sorted(months.keys() - seen) for x in months[month].lines))
+    rows = (x for month in sorted(months.keys() - seen) for x in months[month].lines)
+    return _likeliest(line, [row for row in rows if row.amount == line.amount])
+
+
+def unseen_after(books: Books, results: Sequence[Reconciliation]) -> Iterator[tuple[Statement, list[Period]]]:
+    """Yield each statement after which an account with money lacks some, and the months that it lacks."""
+    lacking = {account for one in results for account in one.lacking}
+    own = {(x.account, x.month): x for one in results for x in one.statements if x.account in lacking}
+    for (account, month), statement in own.items():
+        later = sorted(one for one in books.months if one > month)
+        until = next((at for at, one in enumerate(later) if (account, one) in own), len(later))
+        if statement.closing and until:
+            yield statement, later[:until]
 
 
 def said_of_gap(books: Books, result: Reconciliation, line: Line) -> str:
