@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import lru_cache
 
-from generator._internal.bank.lines import TRANSFER, Line, LineKind, months_of, says_cash
+from generator._internal.bank.lines import TRANSFER, Line, LineKind, days_apart, months_of, says_cash
 from generator._internal.bank.shares import names_of, other_shares, too_few_paid
 from generator._internal.checks.books.named_party import (
     firms_named,
@@ -81,13 +81,13 @@ def doubt(match: Sequence[Line], last_day: date) -> str:
     row, line = book[0], bank[0]
     if len(match) == 2 and (months := months_of(line)) and months.isdisjoint(months_of(row) or months):
         return N_("账上和银行的摘要写着不同的月份")
-    if _is_kept(row) and abs((row.day - line.day).days) > NEAR_DAYS:
+    if _is_kept(row) and days_apart(row, line) > NEAR_DAYS:
         return N_("存取现金或内部转账，账上和银行相隔十天以上")
     if len(match) > 2 or not _is_unnamed(row) or are_alike(row.text, line.text):
         return ""
     if row.day > last_day:
         return N_("账记在下个月，那个月的对账单还没有交来")
-    return N_("相隔十天以上，摘要也不像") if abs((row.day - line.day).days) > NEAR_DAYS else ""
+    return N_("相隔十天以上，摘要也不像") if days_apart(row, line) > NEAR_DAYS else ""
 
 
 def is_shown(match: Sequence[Line]) -> bool:
@@ -107,7 +107,7 @@ def is_shown(match: Sequence[Line]) -> bool:
 
 
 def _is_its_cash(row: Line, line: Line) -> bool:
-    return _is_kept(row) and _is_cash(line) and abs((row.day - line.day).days) <= _CASH_DAYS
+    return _is_kept(row) and _is_cash(line) and days_apart(row, line) <= _CASH_DAYS
 
 
 def _is_its_party(row: Line, party: str) -> bool:

@@ -104,6 +104,11 @@ class Line:
         return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
 
 
+def days_apart(first: Line, second: Line) -> int:
+    """Return how many days lie between two lines."""
+    return abs((first.day - second.day).days)
+
+
 def months_of(line: Line) -> frozenset[date]:
     """Return the months that a line's words say it is for."""
     return frozenset(months_named(line.text, line.day) if "月" in line.text else ())

@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
 from generator._internal.bank.contradictions import contradiction
-from generator._internal.bank.lines import Line, LineKind
+from generator._internal.bank.lines import Line, LineKind, days_apart
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import are_alike
 
@@ -24,11 +24,6 @@ def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
         if (name := key(line)) is not None:
             groups.setdefault(name, []).append(line)
     return groups
-
-
-def days_apart(first: Line, second: Line) -> int:
-    """Return how many days lie between two lines."""
-    return abs((first.day - second.day).days)
 
 
 def nearest_equal(line: Line, lines: Iterable[Line]) -> Line | None:

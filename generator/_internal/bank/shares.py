@@ -54,7 +54,7 @@ def too_few_paid(row: Line, paid: Sequence[Line], unnamed: int) -> str:
         return N_("账上是发给个人的钱，银行的对方却是单位") if is_odd else ""
     if len(parties) + unnamed < heads:
         return N_("账上是发给几个人或几户的，银行的收款人没有这么多")
-    if not unnamed and _names_more(row, [plain(x) for x in parties]):
+    if not unnamed and _names_more(row, sorted(map(plain, parties), key=len, reverse=True)):
         return N_("按摘要或备注像是该得一份的人，有的在银行的收款人里没有")
     return ""
 

@@ -9,8 +9,8 @@ from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
 from generator._internal.bank.bank_ledger import bank_ledger
 from generator._internal.bank.contradictions import CHARGES, contradiction, is_shown
-from generator._internal.bank.lines import Line, Statement, months_of
-from generator._internal.bank.pair_lines import FAR_DAYS, days_apart, grouped, nearest_equal
+from generator._internal.bank.lines import Line, Statement, days_apart, months_of
+from generator._internal.bank.pair_lines import FAR_DAYS, grouped, nearest_equal
 from generator._internal.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.officers import officers_named
@@ -65,10 +65,16 @@ def said_of_equal(line: Line, other: Line) -> str:
 
 def unseen_equal(books: Books, result: Reconciliation, line: Line) -> Line | None:
     """Return the nearest row of the same amount in the months that have no statement."""
-    months = books.once(bank_ledger).get(result.entity, {})
-    seen = {x.month for x in books.once(reconciliations) if x.entity == result.entity}
-    rows = (x for month in sorted(months.keys() - seen) for x in months[month].lines)
-    return _likeliest(line, [row for row in rows if row.amount == line.amount])
+    return _likeliest(line, books.once(_unseen_rows).get(result.entity, {}).get(line.amount, ()))
+
+
+def _unseen_rows(books: Books) -> dict[str, dict[Hashable, list[Line]]]:
+    """Return each entity's rows of the months that have no statement, by amount."""
+    seen, found = {(x.entity, x.month) for x in books.once(reconciliations)}, {}
+    for entity, months in books.once(bank_ledger).items():
+        rows = (x for month in sorted(months) if (entity, month) not in seen for x in months[month].lines)
+        found[entity] = grouped(rows, lambda row: row.amount)
+    return found
 
 
 def unseen_after(books: Books, results: Sequence[Reconciliation]) -> Iterator[tuple[Statement, list[Period]]]:
