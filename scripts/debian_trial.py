@@ -94,7 +94,7 @@ print(web.urlopen(page).read().decode("utf-8", "replace"))'"""
 
 def block(words: str, page: str = "operators") -> str:
     """Return the one block of commands on a page of the manual that holds ``words``."""
-    text = (ROOT / f"docs/{page}.md").read_text("utf-8")
+    text = (ROOT / f"docs/guides/{page}.md").read_text("utf-8")
     blocks = re.findall(r"^```sh\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
     (found,) = (str(one) for one in blocks if words in one)
     return found.replace("@服务器/", "@localhost/").replace("[服务器]", "[localhost]")

@@ -23,7 +23,7 @@ LOCALE = ROOT / "generator/locale"
 POT = LOCALE / "cunwu.pot"
 TERMS_POT = LOCALE / "schemas.pot"
 TRADITIONAL = LOCALE / "zh_Hant"
-READING = ROOT / "docs/villagers.md"
+READING = ROOT / "docs/guides/villagers.md"
 # What a message in Python is marked by; ``ngettext`` has a form for each number.
 MARKS = ("_", "N_", "ngettext")
 

@@ -14,7 +14,7 @@ from axe_playwright_python.sync_playwright import Axe
 
 from generator._internal.commands.county.docs import red_flag_pages
 from generator._internal.messages.languages import SOURCE
-from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, url_of
+from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER, reading_pages, source_of, url_of
 from tests.catalogue import draw_reading
 from tests.support.browser.browsing import DESK, PHONE
 from tests.support.manual.blocks import ROOT
@@ -36,10 +36,28 @@ def pages(manual: Path) -> dict[str, Parsed]:
 
 def test_every_file_of_the_manual_is_a_chapter_or_a_picture_of_one():
     translations = {f"villagers.{code}" for code in reading_pages() if code != SOURCE}
+    names = (*CHAPTERS, *translations, *red_flag_pages())
 
-    assert {path.stem for path in FOLDER.glob("*.md")} == set(CHAPTERS) | translations
-    text = "".join(path.read_text(encoding="utf-8") for path in FOLDER.glob("*.md"))
-    assert all(f"]({path.name})" in text for path in FOLDER.glob("*.svg"))
+    assert set(FOLDER.rglob("*.md")) == set(map(source_of, names))
+    text = "".join(path.read_text(encoding="utf-8") for path in map(source_of, CHAPTERS))
+    assert all(f"/{path.name})" in text for path in FOLDER.glob("*.svg"))
+
+
+def test_the_index_leads_to_every_chapter():
+    linked = {FOLDER / link for link in _LINK.findall(source_of("index").read_text("utf-8"))}
+
+    assert linked == set(map(source_of, CHAPTERS[1:]))
+
+
+def test_every_released_address_still_has_a_page(pages: dict[str, Parsed]):
+    released = (
+        "tutorial villagers clerks desk importing invoices findings auditors bank flags operators new-county "
+        "backup troubleshooting installing hosting pictures settings schemas commands overview installation "
+        "performance python developers red-flags/round-sum"
+    )
+
+    assert {f"{name}/index.html" for name in released.split()} <= set(pages)
+    assert pages["installing/index.html"].values("content") == ["0; url=../operators/index.html"]
 
 
 def test_the_generated_parts_in_the_repository_are_current():
@@ -64,7 +82,7 @@ def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], br
 
 
 def test_the_manual_has_one_word_for_one_thing():
-    texts = {path.name: path.read_text("utf-8") for path in FOLDER.glob("*.md")}
+    texts = {path.name: path.read_text("utf-8") for path in map(source_of, CHAPTERS)}
     # 校验码 is what a poster calls its twelve digits, and what the last digit of a code is called.
     assert [(name, word) for name, text in texts.items() for word in ("钥匙", "指纹") if word in text] == []
 
@@ -75,7 +93,7 @@ def test_villagers_read_the_same_in_every_language():
 
     assert set(counts) == {SOURCE, "zh-Hant", "en"}
     assert all(count == counts[SOURCE] for count in counts.values()), counts
-    assert FOLDER.joinpath("villagers.zh-Hant.md").read_bytes() == draw_reading(), "run: make catalogue"
+    assert source_of("villagers.zh-Hant").read_bytes() == draw_reading(), "run: make catalogue"
 
 
 def test_every_link_leads_to_a_page_and_to_a_mark_of_it(manual: Path, pages: dict[str, Parsed]):
@@ -106,6 +124,7 @@ def test_every_link_between_the_files_leads_to_one():
 
 
 def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
+    pages = {path: page for path, page in pages.items() if path != "installing/index.html"}
     assert set(pages) == {f"{url_of(name)}index.html" for name in (*CHAPTERS, *red_flag_pages())}
     for path, page in pages.items():
         assert len(page.texts("h1")) == 1, path

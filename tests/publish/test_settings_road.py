@@ -148,7 +148,7 @@ SWITCHES: dict[str, tuple[Switch, str, str]] = {
 
 
 def test_every_documented_key_of_the_county_has_a_switch():
-    manual = (ROOT / "docs/settings.md").read_text("utf-8")
+    manual = (ROOT / "docs/reference/settings.md").read_text("utf-8")
     table = manual.partition("## county.yaml")[2].partition("\n## ")[0]
 
     assert set(re.findall(r"^\| `(\w+)", table, re.MULTILINE)) <= set(" ".join(SWITCHES).split())

@@ -40,7 +40,7 @@ def config_digest(root: Path) -> str:
     from importlib.metadata import version
 
     digest = hashlib.blake2b(digest_size=16)
-    chapters = [path.name for path in site_chapters()]
+    chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
     for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
         files = (file for top_folder in names for file in _files(base, top_folder))
         for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
@@ -54,7 +54,7 @@ def config_digest(root: Path) -> str:
 
 def site_chapters() -> list[Path]:
     """Return the manual's chapters that are part of every site: the villagers', in each language."""
-    return sorted(MANUAL_FOLDER.glob("villagers*.md"))
+    return sorted(MANUAL_FOLDER.glob("guides/villagers*.md"))
 
 
 def _files(base: Path, name: str) -> Iterator[str]:

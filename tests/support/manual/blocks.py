@@ -9,13 +9,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator._internal.site.mkdocs.manual import CHAPTERS, FOLDER
+from generator._internal.site.mkdocs.manual import CHAPTERS, source_of
 from tests.support.git.repositories import left_alone
 from tests.support.wheel import without_source
 
 ROOT = Path(__file__).parents[3]
 README = ROOT / "README.md"
-PAGES: Mapping[str, Path] = {"README": README} | {name: FOLDER / f"{name}.md" for name in CHAPTERS}
+PAGES: Mapping[str, Path] = {"README": README} | {name: source_of(name) for name in CHAPTERS}
 _FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _FILE = re.compile(r"# ((?:schemas|site_config|content)/\S+)\n")
 # Behind a block, where it came to stand, for the next one to start from.

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.site.mkdocs.manual import FOLDER
+from generator._internal.site.mkdocs.manual import source_of
 
 _CODE = re.compile(r"`([^`]+)`")
 
 
 def rows_below(page: str, heading: str) -> list[list[str]]:
     """Return the cells of each row of the table below a heading."""
-    text = (FOLDER / f"{page}.md").read_text(encoding="utf-8")
+    text = source_of(page).read_text(encoding="utf-8")
     _before, found, after = text.partition(f"## {heading}\n")
     assert found, heading
     lines = [line for line in after.partition("\n## ")[0].splitlines() if line.startswith("|")]

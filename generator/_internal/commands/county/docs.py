@@ -116,7 +116,7 @@ def commands_of(group: click.Group, path: str = PROGRAM) -> Iterator[tuple[str, 
         assert command is not None  # the group has just listed it
         if isinstance(command, click.Group):
             yield from commands_of(command, f"{path} {name}")
-        else:
+        elif not command.hidden:
             yield f"{path} {name}", command
 
 
@@ -129,7 +129,8 @@ def _command_sections(verbs: click.Group) -> Iterator[str]:
     for path, command in commands_of(verbs):
         usage = " ".join(command.collect_usage_pieces(click.Context(command)))
         yield f"## {path}\n\n{command.help}\n\n```text\n{path} {usage}\n```\n"
-        options = options_of(command)
+        # The page says once that every command takes --verbose.
+        options = [option for option in options_of(command) if "--verbose" not in option.opts]
         if options:
             yield f"| {_('选项')} | {_('做什么')} |\n|---|---|"
             yield from (_option_row(option) for option in options)

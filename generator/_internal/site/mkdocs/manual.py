@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from os.path import relpath
 from pathlib import Path
 
 from generator._internal import MANUAL_FOLDER
@@ -18,35 +19,38 @@ from generator._internal.site.mkdocs.theme_folder import published_name
 from generator._internal.site.portal.desk_tutorial_page import how_pictures
 
 FOLDER = MANUAL_FOLDER
-# In the order of the menu; "index" is the first page.
-CHAPTERS = (
-    "index",
-    "tutorial",
-    "villagers",
-    "clerks",
-    "desk",
-    "importing",
-    "invoices",
-    "findings",
-    "auditors",
-    "bank",
-    "flags",
-    "operators",
-    "new-county",
-    "backup",
-    "troubleshooting",
-    "installing",
-    "hosting",
-    "pictures",
-    "settings",
-    "schemas",
-    "commands",
-    "overview",
-    "installation",
-    "performance",
-    "python",
-    "developers",
-)
+# The chapters by their folder, in the order of the menu and of the index's headings.
+# A chapter's address is its name alone, so moving it to another section breaks no link.
+SECTIONS = {
+    "start": ("tutorial", "installation", "overview"),
+    "guides": (
+        "villagers",
+        "clerks",
+        "desk",
+        "auditors",
+        "operators",
+        "new-county",
+        "hosting",
+        "backup",
+        "troubleshooting",
+    ),
+    "reference": (
+        "commands",
+        "findings",
+        "settings",
+        "schemas",
+        "importing",
+        "invoices",
+        "pictures",
+        "flags",
+        "bank",
+        "python",
+    ),
+    "internals": ("developers", "performance"),
+}
+CHAPTERS = ("index", *(name for names in SECTIONS.values() for name in names))
+# Released chapters that are now part of another.
+_MERGED = {"installing": "operators"}
 _STYLE = "assets/manual.css"
 # The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
 READING = "dictionary/how-to-read/"
@@ -91,20 +95,33 @@ def manual_files(
     page_renderer = PageRenderer(root, manual_settings)
     page_renderer.config.extra_css.append(published_name(page_renderer.config.theme, _STYLE))
     page_renderer.config.extra["foot"] = _("本手册随程序提供，讲的就是这一版。")
-    nav = tuple(
-        NavEntry(_("首页") if not chapter.url else chapter.title, chapter.url) for chapter in chapters
-    )
     pages = tuple(
         Page(chapter.url, chapter.title, chapter.summary, _with_language(chapter), section=section)
         for chapter, section in sections
     )
-    site = Site(name, "", nav, pages, tuple(_pictures()), is_public=False)
+    site = Site(name, "", tuple(_menu(chapters)), pages, tuple(_pictures()), is_public=False)
     # Opened from disk, a link to a folder would show the folder's listing.
     html_files = [
         File(page.path, _FOLDER_LINK.sub(rb"\1index.html", page_renderer.print(site, page)))
         for page in site.pages
     ]
-    return [*html_files, *site.files, *theme_files(root, manual_settings, page_renderer)]
+    return [*html_files, *_redirects(), *site.files, *theme_files(root, manual_settings, page_renderer)]
+
+
+def _menu(chapters: Iterable[Chapter]) -> Iterator[NavEntry]:
+    entries = {chapter.url: NavEntry(chapter.title, chapter.url) for chapter in chapters}
+    headings = re.findall(r"^## (.+)$", _text_of("index", {}), re.MULTILINE)
+    yield NavEntry(_("首页"), "")
+    for heading, names in zip(headings, SECTIONS.values(), strict=True):
+        yield NavEntry(heading, f"index.html#{heading}", tuple(entries[url_of(name)] for name in names))
+
+
+def _redirects() -> Iterator[File]:
+    for former, name in _MERGED.items():
+        target = f"../{url_of(name)}index.html"
+        page = f'<!doctype html><meta http-equiv="refresh" content="0; url={target}">'
+        page += f'<a href="{target}">{name}</a>'
+        yield File(f"{url_of(former)}index.html", page.encode())
 
 
 def _with_language(chapter: Chapter) -> str:
@@ -117,7 +134,7 @@ def _with_language(chapter: Chapter) -> str:
 def reading_pages() -> Mapping[str, Page]:
     """Return the villagers' chapter as a page of a portal, by the language in which it is written."""
     names = {SOURCE: "villagers"}
-    names |= {path.suffixes[0][1:]: path.stem for path in sorted(FOLDER.glob("villagers.*.md"))}
+    names |= {path.suffixes[0][1:]: path.stem for path in sorted(FOLDER.glob("guides/villagers.*.md"))}
     return _ReadingPages(names)
 
 
@@ -146,7 +163,7 @@ def read_chapter(name: str, references: Mapping[str, str]) -> Chapter:
 
 
 def _text_of(name: str, references: Mapping[str, str]) -> str:
-    text = (FOLDER / f"{name}.md").read_text(encoding="utf-8")
+    text = source_of(name).read_text(encoding="utf-8")
     return _GENERATED.sub(lambda marker: references[marker[1]], text)
 
 
@@ -154,8 +171,12 @@ def _chapter(name: str, text: str, further: Iterable[str]) -> Chapter:
     # Loading Markdown is slow, and most builds convert no chapter.
     from generator._internal.site.mkdocs.markdown_html import chapter_html
 
-    url, up = url_of(name), "../" * name.count("/")
-    content = chapter_html(text, url, {f"{up}{page}": url_of(page) for page in (*CHAPTERS, *further)})
+    url, folder = url_of(name), source_of(name).parent
+    links = {
+        Path(relpath(source_of(page), folder)).as_posix().removesuffix(".md"): url_of(page)
+        for page in (*CHAPTERS, *further)
+    }
+    content = chapter_html(text, url, links)
     title = text.partition("\n")[0].removeprefix("# ").strip()
     summary = _MARKDOWN_LINK.sub(r"\1", text.split("\n\n")[1]).translate(_PLAIN)
     return Chapter(url, title, summary, content)
@@ -169,6 +190,14 @@ def with_references(text: str, references: Mapping[str, str]) -> str:
         ),
         text,
     )
+
+
+def source_of(name: str) -> Path:
+    """Return the Markdown file of a chapter, of its translation, or of a red flag's page."""
+    name = _MERGED.get(name, name)
+    chapter = "flags" if name.startswith("red-flags/") else name.partition(".")[0]
+    section = next((folder for folder, names in SECTIONS.items() if chapter in names), "")
+    return FOLDER / section / f"{name}.md"
 
 
 def url_of(name: str) -> str:
