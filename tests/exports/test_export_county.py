@@ -201,7 +201,7 @@ def test_parquet_keeps_decimals_exact(tmp_path: Path, formats: Path):
 
 
 def test_the_manual_shows_what_each_query_finds_in_the_sample(formats: Path):
-    manual = (ROOT / "docs/guides/auditors.md").read_text(encoding="utf-8")
+    manual = (ROOT / "docs/reference/corrections.md").read_text(encoding="utf-8")
     queries = sorted((formats / "sqlite").glob("*.sql"))
 
     assert len(queries) == 4

@@ -165,7 +165,7 @@ def test_the_example_of_an_answer_says_what_the_page_tells(tmp_path: Path):
 
 def test_the_schema_author_s_page_is_true(tmp_path: Path):
     reader = Reader(tmp_path)
-    founding, *others = runnable("schemas")
+    founding, *others = runnable("new-item")
     reader.follow(founding)
     leave_one_village(reader.folder)
 
@@ -175,7 +175,7 @@ def test_the_schema_author_s_page_is_true(tmp_path: Path):
     site = tmp_path / "demo" / "site"
     assert "180.00" in (site / "qingshi/water/2026-09/index.html").read_text(encoding="utf-8")
     assert "集体供水" in (site / "dictionary/water/index.html").read_text(encoding="utf-8")
-    slip = next(block for block in blocks_of("schemas") if block.language == "text").text.partition("：")[2]
+    slip = next(block for block in blocks_of("new-item") if block.language == "text").text.partition("：")[2]
     table = tmp_path / "demo/content/qingxi/qingshi/water/2026-09.csv"
     table.write_text(table.read_text(encoding="utf-8").replace(",95,", ",96,"), encoding="utf-8")
     wrong = reader.run("cunwu check content/qingxi/qingshi/water")
@@ -204,6 +204,7 @@ def test_every_block_is_run_or_has_a_reason_why_not():
         "flags",
         "python",
         "schemas",
+        "new-item",
         "performance",
         *WALKED,
     }

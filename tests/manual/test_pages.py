@@ -60,6 +60,14 @@ def test_every_released_address_still_has_a_page(pages: dict[str, Parsed]):
     assert pages["installing/index.html"].values("content") == ["0; url=../operators/index.html"]
 
 
+def test_every_path_on_the_page_of_architecture_exists():
+    paths = set(re.findall(r"`([\w/]+(?:/|\.py|\.txt))`", source_of("architecture").read_text("utf-8")))
+    found = {path for path in paths for top in (ROOT, ROOT / "generator/_internal") if (top / path).exists()}
+
+    assert paths == found
+    assert found
+
+
 def test_the_generated_parts_in_the_repository_are_current():
     # In a new process, as `make docs` is: verbs that ran in this one have changed their click commands.
     code = "from tests.manual.generated import outdated_pages; print(list(outdated_pages()))"
@@ -131,7 +139,15 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
         assert page.unbalanced == [], path
         assert len(set(page.values("id"))) == len(page.values("id")), path
     english = [path for path, page in pages.items() if ("div", "en") in languages(page)]
-    names = ("developers", "installation", "overview", "performance", "python")
+    names = (
+        "architecture",
+        "developers",
+        "installation",
+        "overview",
+        "performance",
+        "python",
+        "threat-model",
+    )
     assert english == [f"{name}/index.html" for name in names]
 
 

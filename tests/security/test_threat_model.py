@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[2]
-TEXT = (ROOT / "SECURITY.md").read_text(encoding="utf-8")
+TEXT = (ROOT / "docs/internals/threat-model.md").read_text(encoding="utf-8")
 THREATS = Path(__file__).with_name("threats.md").read_text(encoding="utf-8")
 ASVS = Path(__file__).with_name("asvs.md").read_text(encoding="utf-8")
 ROWS = [
@@ -49,6 +49,6 @@ def test_every_test_of_an_attack_is_named_by_a_threat_s_module():
     assert there - named == {"tests/security/test_threat_model.py"}
 
 
-def test_the_policy_names_no_test_and_says_what_is_not_defended():
+def test_the_threat_model_names_no_test_and_says_what_is_not_defended():
     assert "::test_" not in TEXT
     assert TEXT.partition("## Not defended")[2].count("\n- ") >= 5

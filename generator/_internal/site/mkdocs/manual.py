@@ -30,6 +30,7 @@ SECTIONS = {
         "auditors",
         "operators",
         "new-county",
+        "new-item",
         "hosting",
         "backup",
         "troubleshooting",
@@ -42,11 +43,13 @@ SECTIONS = {
         "importing",
         "invoices",
         "pictures",
+        "server",
+        "corrections",
         "flags",
         "bank",
         "python",
     ),
-    "internals": ("developers", "performance"),
+    "internals": ("architecture", "developers", "threat-model", "performance"),
 }
 CHAPTERS = ("index", *(name for names in SECTIONS.values() for name in names))
 # Released chapters that are now part of another.
