@@ -332,6 +332,7 @@ def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(tmp_path
 
 def test_every_word_about_attaching_is_shown_by_a_test():
     own = Path(__file__).read_text("utf-8") + Path(__file__).with_name("test_invoices.py").read_text("utf-8")
+    own += (Path(__file__).parents[1] / "privacy/test_flatten_pdf.py").read_text("utf-8")
 
     assert [code for code in ATTACHING if f'"{code}"' not in own] == []
 

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import hashlib
+import io
 import re
 from io import BytesIO
 from pathlib import Path
 
 import pytest
 from PIL import Image
+from pypdf import PdfReader, PdfWriter
+from pypdf.annotations import Rectangle
 
 from generator._internal.build.build_county import BuildPaths, run_build
 from generator._internal.desk.web.review.clerk_reminders import reminder_notes
@@ -314,6 +317,18 @@ def test_receipts_of_a_whole_period_stay_in_the_register_when_the_desk_adds_a_li
     assert lines[0].endswith(",票据")
     assert sum("九月银行对账单 sha256:" in line for line in lines) == 1
     assert lines[-1].endswith("补附发票,")
+
+
+def test_a_number_that_the_clerk_covered_in_her_pdf_is_not_stored(clerk: Clerk):
+    work = work_of(clerk.put_in("账.csv", ledger()))
+    writer = PdfWriter(clone_from=io.BytesIO(paper("tel " + "139" + "12345678")))
+    writer.add_annotation(0, Rectangle((42, 90, 200, 120), interior_color="000000"))
+    writer.write(boxed := io.BytesIO())
+
+    (digest,) = kept(clerk.follow(attach(clerk, work, "003", ("发票.pdf", boxed.getvalue(), "发票"))))
+
+    (page,) = PdfReader(io.BytesIO(clerk.get(f"/receipts/{digest}").content)).pages
+    assert page.extract_text().split() == ["tel"]
 
 
 def test_several_are_attached_with_one_press_and_a_paper_is_handed_out_as_a_file(clerk: Clerk):

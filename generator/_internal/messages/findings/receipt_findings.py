@@ -56,6 +56,16 @@ ATTACHING: dict[str, Wording] = {
         N_("请只留下票据那几页"),
         example="a.pdf | count=21 | limit=20",
     ),
+    "attach-mark": Wording(
+        N_("这个 PDF 第 {page} 页上后加的文字或图章画不出来，它盖住的内容会露出来，没有收"),
+        N_("请打开它，打印成新的 PDF 或者截图，再附上"),
+        example="a.pdf | page=1",
+    ),
+    "attach-font": Wording(
+        N_("这个 PDF 有印章或遮盖，要转成图片才能公开，可是这台电脑缺少第 {page} 页用的字体"),
+        N_("请截图再附上，或者请管理员装上中文字体（fonts-noto-cjk）"),
+        example="a.pdf | page=1",
+    ),
     "attach-heic": Wording(
         N_("这是 HEIC 照片，很多手机和电脑看不了"),
         N_(

@@ -1,4 +1,4 @@
-"""Copies the pages of a PDF without metadata, annotations and attachments."""
+"""Reduces a PDF to what its pages show."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from generator._internal.privacy.redact.receipt_format import Bar, ReceiptReject
 KIND = "pdf"
 PAGE_LIMIT = 20
 SIZE_LIMIT = 5_000_000
+_PICTURES_LIMIT = 4_500_000
 # The keys needed to draw a page. Notes, forms, scripts and attachments are under other keys or belong to the
 # document, which is not copied.
 _PAGE_CONTENT_KEYS = frozenset(
@@ -34,10 +35,12 @@ _JPEG, _JPEG_FILTER = b"\xff\xd8\xff", "/DCTDecode"
 
 
 def clean_pdf(content: bytes) -> bytes:
-    """Return only the pages of a PDF; the same input gives the same bytes.
+    """Return only what the pages of a PDF show; the same input gives the same bytes.
 
-    Raises ReceiptRejectedError for a PDF that is encrypted, damaged, too long or too large.
+    Raises ReceiptRejectedError for a PDF that is encrypted, damaged, too long, too large or cannot be drawn.
     """
+    from generator._internal.privacy.redact.flatten_pdf import flattened
+
     try:
         reader = PdfReader(io.BytesIO(content), strict=False)
         if reader.is_encrypted and not reader.decrypt(""):
@@ -46,6 +49,8 @@ def clean_pdf(content: bytes) -> bytes:
         if pages > PAGE_LIMIT:
             raise ReceiptRejectedError("attach-pages", count=pages, limit=PAGE_LIMIT)
         cleaned = _copy_pages(reader) if pages else b""
+        if cleaned and (pictures := flattened(content, cleaned, most_bytes=_PICTURES_LIMIT)):
+            cleaned = _copy_pages(PdfReader(io.BytesIO(pictures)))
     except ReceiptRejectedError:
         raise
     except Exception as error:  # pypdf may raise any exception on a broken file
@@ -99,7 +104,7 @@ def _copy_pages(reader: PdfReader) -> bytes:
 
 
 def _strip(page: PageObject) -> None:
-    """Take out of a page, before it is copied, all that is not drawn."""
+    """Take out of a page, before it is copied, all but its own content."""
     for key in [key for key in page if key not in _PAGE_CONTENT_KEYS]:
         del page[key]
     seen: set[int] = set()
