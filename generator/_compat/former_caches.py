@@ -44,6 +44,14 @@ from generator._internal.system.cache_file import read_cache, write_cache
 from generator._internal.system.file_stats import digest
 
 
+class AbsentHand:
+    """A worker forked in advance, as the second release had it: callers do without one."""
+
+    @staticmethod
+    def begin() -> None:
+        return None
+
+
 @dataclass
 class VillageMemory:
     """Reads village.yaml and township.yaml."""

@@ -1,7 +1,7 @@
 """The surface of a package: every module and public name, with its parameters and its members.
 
-``surface-1.txt`` and ``surface-2.txt`` are what this module prints in a checkout of each release (commits
-e191634 and 172c05c).
+``surface-1.txt`` to ``surface-3.txt`` are what this module prints in a checkout of each release (commits
+e191634, 172c05c and 88cd3edd). Packages whose names begin with an underscore were never offered.
 """
 
 from __future__ import annotations
@@ -78,17 +78,28 @@ def surface(package: Path) -> Iterator[str]:
     """Yield a line for each module, public name and member: ``module:name.member() parameters…``."""
     for path in sorted(package.rglob("*.py")):
         module = ".".join(path.relative_to(package.parent).with_suffix("").parts).removesuffix(".__init__")
+        if module.startswith(("generator._internal", "generator._compat")):
+            continue
         yield module
+        if "__file__" not in vars(import_module(module)):
+            # A former module, whose names an earlier surface has.
+            continue
         names = [name for name in defined_names(path) if not name.startswith("_")]
         for name in dict.fromkeys([*names, *getattr(import_module(module), "__all__", ())]):
             yield from _lines(f"{module}:{name}", getattr(import_module(module), name), module)
 
 
+def _is_offered_by(owner: type, module: str) -> bool:
+    return owner.__module__ == module or owner.__module__.startswith("generator._internal")
+
+
 def _lines(place: str, value: Any, module: str) -> Iterator[str]:
-    if not inspect.isclass(value) or value.__module__ != module:
+    if not inspect.isclass(value) or not _is_offered_by(value, module):
         yield _called(place, value) if inspect.isfunction(inspect.unwrap(value)) else place
         return
-    has_constructor = dataclasses.is_dataclass(value) or inspect.isfunction(value.__init__)
+    # A class that defines no constructor is called too: without arguments.
+    is_plain = value.__init__ is object.__init__ and value.__new__ is object.__new__
+    has_constructor = is_plain or any(map(inspect.isfunction, (value.__init__, value.__new__)))
     is_abstract = getattr(value, "_is_protocol", False) or issubclass(value, Enum)
     yield _called(place, value) if has_constructor and not is_abstract else place
     for member in members_of(value):
@@ -113,7 +124,7 @@ class Released:
 
 
 def released(number: int) -> list[Released]:
-    """Return the recorded surface of the first or the second release; modules are below ``generator``."""
+    """Return the recorded surface of a release, counted from 1; modules are below ``generator``."""
     found = []
     for line in Path(__file__).with_name(f"surface-{number}.txt").read_text("utf-8").splitlines():
         place, *parameters = line.split()

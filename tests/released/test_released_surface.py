@@ -1,4 +1,4 @@
-"""Programs written for either release: every name and member is found, and every call still binds."""
+"""Programs written for any release: every name and member is found, and every call still binds."""
 
 from __future__ import annotations
 
@@ -19,6 +19,9 @@ from tests.support.sample import ROOT
 def bound(function: Any, arguments: Sequence[Any], keywords: dict[str, Any]) -> dict[str, Any]:
     """Return which of today's parameters gets which argument of a call, without making the call."""
     if inspect.isclass(function):
+        if function.__init__ is object.__init__:
+            # That one claims to take anything.
+            return dict(inspect.signature(function).bind(*arguments, **keywords).arguments)
         function, arguments = function.__init__, ("self", *arguments)
     elif inspect.ismethod(function):
         function, arguments = function.__func__, ("cls", *arguments)
@@ -57,7 +60,7 @@ def breaks(surface: Sequence[Released]) -> Iterator[str]:
             yield f"{one.place} no longer takes ({' '.join(one.parameters)})"
 
 
-@pytest.mark.parametrize("release", [1, 2])
+@pytest.mark.parametrize("release", [1, 2, 3])
 def test_every_released_name_and_member_takes_its_released_arguments(release: int):
     broken = list(breaks(released(release)))
 
