@@ -17,8 +17,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.copies import lay
-from tests.support.git.repositories import Repo
+from tests.support.git.released_counties import unpack_county
 from tests.support.once import made_once
 
 HERE = Path(__file__).parent
@@ -26,11 +25,7 @@ HERE = Path(__file__).parent
 
 def run_verbs(work: Path) -> None:
     """Unpack the county below ``work`` and run its script."""
-    repo = Repo(work / "county")
-    history = (HERE / "county.fast-export").read_bytes()
-    subprocess.run(["git", "fast-import", "--quiet"], input=history, cwd=repo.root, check=True)
-    repo.git("reset", "--quiet", "--hard")
-    lay(HERE / "private", work / "county-private/content")
+    repo = unpack_county("e191634", work)
     environment = os.environ | {"PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
     subprocess.run(["sh", HERE / "verbs.sh"], cwd=repo.root, env=environment, check=True)
 

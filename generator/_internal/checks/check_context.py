@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -74,9 +75,20 @@ def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int
         return range(len(table))
     found: Sequence[int] = range(len(table))
     for name, wanted in where.items():
-        column, words = table.column(name), typed_words(table.schema.field_named(name), wanted)
+        column, words = table.column(name), possible_cells(table.schema.field_named(name), wanted)
         found = [i for i in found if column[i] in words]
     return found
+
+
+def possible_cells(column: Field, words: Iterable[str]) -> set[object]:
+    """Return ``words`` as the cells of ``column`` hold them, without those that no cell can."""
+    if column.type == "string":
+        return set(words)
+    cells: set[object] = set()
+    for word in words:
+        with suppress(ValueError):
+            cells |= typed_words(column, [word])
+    return cells
 
 
 def typed_words(column: Field, words: Iterable[str]) -> frozenset[object]:

@@ -20,6 +20,7 @@ from generator._internal.checks.calendar.obligations import (
     register_findings,
 )
 from generator._internal.checks.check_context import CheckContext
+from generator._internal.checks.newer_checks import unused_word_findings
 from generator._internal.checks.receipt_checks import form_findings, line_findings
 from generator._internal.checks.registry import check_resource, check_sequence
 from generator._internal.checks.succession import outside_findings
@@ -75,6 +76,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
         *package.findings,
         *register_findings(package, config),
         *outside_findings(package),
+        *unused_word_findings(package, config.catalogue),
         *line_findings(package, config),
         *calendar_findings(package, obligations, config),
         *_missing_lists(obligations, config),

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from functools import cache
 from typing import Annotated, Any, NamedTuple, TypeGuard, get_args, get_origin, get_type_hints
 
-from generator._internal.checks.check_context import typed_words
+from generator._internal.checks.check_context import possible_cells
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.village import KINDS
@@ -109,7 +109,7 @@ def _column_words(scope: Scope, words: Mapping[str, object]) -> None:
 
 
 def _where(scope: Scope, where: Mapping[str, tuple[str, ...]]) -> None:
-    """Refuse words that a column cannot hold: such a rule would never match."""
+    """Refuse words that an enumerated column cannot hold: such a rule would never match."""
     if not where:
         raise OptionError(_("「{key}」应写成 {{列名: [甲, 乙]}}").format(key=scope.key))
     for name, words in where.items():
@@ -120,12 +120,8 @@ def _where(scope: Scope, where: Mapping[str, tuple[str, ...]]) -> None:
 
 
 def _can_hold(column: Field, word: str) -> bool:
-    try:
-        cells = typed_words(column, [word])
-    except ValueError:
-        return False
     allowed = column.constraints.get("enum")
-    return not allowed or word in allowed or not cells.isdisjoint(allowed)
+    return not allowed or word in allowed or not possible_cells(column, [word]).isdisjoint(allowed)
 
 
 _Names = tuple[str, ...]

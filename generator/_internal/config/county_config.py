@@ -121,19 +121,20 @@ def mask_digits(name: str) -> str:
     return _LONG_NUMBER.sub(lambda match: "*" * len(match[0]), name)
 
 
-def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
+def load_config(root: Path, *, needs_private: bool = True, rules: Path | None = None) -> CountyConfig:
     """Return the configuration below ``root``; raises SetupError at the first mistake.
 
     Without ``needs_private`` the private content folder may be missing, as it is in an auditor's clone: the
-    county is read as if it had none.
+    county is read as if it had none. Schemas and profiles are read below ``rules`` if that is given.
     """
+    rules = rules or root
     settings = load_settings(root, needs_private=needs_private)
     if settings.private_content is not None and not settings.private_content.is_dir():
         settings = replace(settings, private_content=None, lacks_lists=True)
-    catalogue = load_catalogue(root, settings.categories)
-    statutes = load_statutes(root, settings.profile)
-    workdays = load_workdays(root)
-    profile = load_profile(root, settings.profile, settings.suggested_days, workdays)
+    catalogue = load_catalogue(rules, settings.categories)
+    statutes = load_statutes(rules, settings.profile)
+    workdays = load_workdays(rules)
+    profile = load_profile(rules, settings.profile, settings.suggested_days, workdays)
     for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
         for keys in item.basis.values():
             statutes.require(keys, item.source, "disclosure.basis")
@@ -162,10 +163,10 @@ def load_config(root: Path, *, needs_private: bool = True) -> CountyConfig:
         statutes,
         profile,
         workdays,
-        load_institutions(root, catalogue),
-        load_codes(root, catalogue),
+        load_institutions(rules, catalogue),
+        load_codes(rules, catalogue),
         load_languages(root, settings.languages),
-        load_everyday_words(root),
+        load_everyday_words(rules),
     )
 
 

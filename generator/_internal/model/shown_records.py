@@ -29,6 +29,8 @@ UNSEALED = "unsealed"
 CARRIES = "carries"
 # The aspect of a table of balances: all the money that appears in it, where its totals say less.
 WHOLE = "whole"
+# The aspect of a table that is held back only by checks that version 0.1 did not make.
+NEWLY = "newly"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Container
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from io import FileIO
 
 from generator._internal.config.yaml_document import read_yaml
@@ -60,6 +60,12 @@ class SourceFile:
         if isinstance(content, bytes) and self.name.endswith(_RECORD_SUFFIXES):
             self._content = content
         return content
+
+    def holding(self, content: bytes) -> SourceFile:
+        """Return this file as it would be read with ``content`` in it."""
+        file = replace(self)
+        file._content = content
+        return file
 
     def parse_yaml(self, text: str, keys: Container[str] | None = None) -> YamlText:
         """Return ``read_yaml(text, keys)`` for this file's text, parsing a valid document only once."""

@@ -7,14 +7,19 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import click
 
+from generator._internal.commands.common_options import effective_date
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.importer.write.shorten_records import shorten_county
 from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.reports.finding_json import masked
+from generator._internal.reports.finding_text import line_with_file
 from generator._internal.scaffold.engine_lock import is_pinned
 from generator._internal.scaffold.upgrade_files import (
     FileAction,
@@ -23,6 +28,7 @@ from generator._internal.scaffold.upgrade_files import (
     apply_upgrade,
     plan_upgrade,
 )
+from generator._internal.scaffold.upgrade_records import RecordsUpgrade, plan_records, upgraded_config
 from generator._internal.system.atomic_write import write_atomic
 
 _TITLES = {
@@ -63,8 +69,18 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
         click.echo(line)
     if not is_pinned(plan.new.requirement):
         click.echo(unpinned())
+    try:
+        config = upgraded_config(folder, plan)
+        records, problem = plan_records(config, effective_date(None, config.settings.as_of)), None
+    except SetupError as error:
+        records, problem = RecordsUpgrade(), error
+        click.echo(_("新程序不接受这一处设置，改好以前网站不会更新：{problem}").format(problem=error))
+    for line in _record_lines(records):
+        click.echo(line)
+    plan = replace(plan, steps=(*plan.steps, *records.steps))
     if not plan.is_needed:
-        click.echo(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
+        if problem is None and not records.errors:
+            click.echo(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
         return
     if not applies:
         click.echo(_("现在什么也没有改；加上 --apply 才改"))
@@ -76,8 +92,19 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
             "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit"
         ).format(old=plan.old.engine, new=plan.new.engine, count=changed_count)
     )
-    # A schema that the county kept may not fit the new engine: report that now, not at the next push.
-    load_config(folder)
+    if problem is not None:
+        raise problem
+
+
+def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
+    if records.steps:
+        yield _("「其中」的行原来在总数里多算了一遍，现在并进上一行；这会列入更正记录，提交时请写明原因：")
+    for step in records.steps:
+        yield from _diff(step)
+    if records.errors:
+        yield _("公开日志里的这些记录通不过新程序的检查，改好以前不能公开：")
+    for error in records.errors:
+        yield f"  {line_with_file(masked(error))}"
 
 
 def _clear_derived_cells(folder: Path, *, applies: bool) -> None:

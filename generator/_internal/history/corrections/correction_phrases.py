@@ -13,7 +13,7 @@ from generator._internal.history.corrections.aspect_changes import is_taken_off,
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator._internal.history.corrections.moved_money import is_sum_of_rows
 from generator._internal.messages import _
-from generator._internal.model.shown_records import CARRIES, NIL, UNSEALED, ShownState
+from generator._internal.model.shown_records import CARRIES, NEWLY, NIL, UNSEALED, ShownState
 
 
 def author_text(correction: Correction) -> str:
@@ -105,6 +105,7 @@ def _aspect_text(name: str, change: ShownChange) -> str:
         "look": _("本县给这一份用的模板改了"),
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
         "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
+        NEWLY: _("文件没有改，是程序升级以后查得更严了"),
         NIL: _("这一期原来登记的是「本期无」，现在有了内容"),
         CARRIES: _(
             "这一份不显示的时候，里面的数改过；以后各期的余额照它算，跟着变了。这一份再显示时，同一笔钱还会列一次"

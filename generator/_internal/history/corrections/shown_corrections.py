@@ -47,6 +47,7 @@ from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.shown_records import (
     CARRIES,
+    NEWLY,
     NIL,
     UNSEALED,
     VILLAGE,
@@ -96,6 +97,7 @@ def with_shown(
         # Older program versions logged no aspects: the first line that has them is the baseline.
         if state.get(VILLAGE) and line.shown:
             corrections.compare(state, line)
+        corrections.add_newly_refused(line, has_aspects=bool(state or line.shown))
         corrections.name_authors(line)
         state |= line.shown
         corrections.earlier.append(line)
@@ -129,6 +131,8 @@ class _VillageCorrections:
         self.earlier: list[LoggedLine] = []
         # The records whose content was shown; one that was held back from the start is new when it comes.
         self.seen: set[str] = set()
+        # The records that are as version 0.1 published them, whose log has no aspects.
+        self._of_first_version: set[str] = set()
         # By record, its aspects and the village's when it was last shown, while it is held back or gone.
         self._last_shown: dict[str, tuple[Aspects, Aspects]] = {}
         # By record, the authors of its versions that were held back since it was last shown.
@@ -156,6 +160,18 @@ class _VillageCorrections:
                 self._held_back_authors[record] = []
         for record in self._held_back_authors.keys() & line.files:
             self._held_back_authors[record].append(line.by.get(record, ""))
+
+    def add_newly_refused(self, line: LoggedLine, *, has_aspects: bool) -> None:
+        """Add the withdrawal of each record that 0.1 published, and that a newer check holds back."""
+        if not has_aspects:
+            self._of_first_version |= line.files
+            return
+        self._of_first_version -= {*line.files, *self._file_corrections.get(line.number, ())}
+        for record in sorted((self._of_first_version & line.shown.keys()) - self.seen):
+            if NEWLY in (after := read_aspects(line.shown[record])):
+                change = ShownChange(("state", NEWLY), {"state": ""}, after)
+                self._add(*self._subject(record), CorrectionKind.REMOVED, change, line, "")
+                self.seen.add(record)
 
     def compare(self, state: Mapping[str, str], line: LoggedLine) -> None:
         """Add a correction for each record whose aspects in ``line`` differ from those in ``state``."""

@@ -432,6 +432,12 @@ RECORDS: dict[str, Wording] = {
         example="village.yaml「successors」 | slug=nowhere",
     ),
     # Lists of persons
+    "rule-unused": Wording(
+        N_("表格规定里有一条规则要查「{column}」是「{word}」的行，这一列写不出这样的值"),
+        N_("请县里改正或删去 {schema} 里的这个词；这张表不用改"),
+        "warning",
+        example="well/2026.csv | column=已交 | schema=schemas/well.yaml | word=交了",
+    ),
     "privacy-unused": Wording(
         N_("表格规定写了要遮住这一列，但它不是名单，网页和下载的表照原样显示"),
         N_(

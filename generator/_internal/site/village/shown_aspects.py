@@ -15,6 +15,7 @@ from markupsafe import escape
 
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
+from generator._internal.checks.newer_checks import is_newly_refused
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
@@ -103,7 +104,8 @@ class ShownAspects:
         obligation = village_data.obligations.get(resource.path)
         register = register_aspects(lines)
         if resource.is_held_back:
-            held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource))
+            newly = "yes" if is_newly_refused(resource, village_data.config.catalogue) else ""
+            held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource), newly=newly)
             return ",".join(filter(None, (held, register)))
         look, omits_content = self._template_effect(village_data, resource)
         aspects = aspects_text(

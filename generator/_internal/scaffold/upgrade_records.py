@@ -1,0 +1,115 @@
+"""Finds the published records that a newer engine refuses, and rewrites those that need no person."""
+
+from __future__ import annotations
+
+import shutil
+import tempfile
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
+from pathlib import Path
+
+from generator._internal.checks.arithmetic.balances import clear_balance_cache
+from generator._internal.checks.check_village import check_tables
+from generator._internal.checks.registry import require_valid_checks
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.history.corrections.shown_corrections import record_name
+from generator._internal.history.logged_lines import is_held_back, logged_lines
+from generator._internal.history.public_versions import log_by_folder, public_versions, record_of
+from generator._internal.importer.write.fold_of_which import fold_of_which
+from generator._internal.messages import use_language
+from generator._internal.messages.translate import current_language
+from generator._internal.model.finding import Finding
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.model.resource import Resource
+from generator._internal.model.village import Village
+from generator._internal.privacy.scan.privacy_gate import finding_of
+from generator._internal.records.find_files import VillageFiles, list_files, walk_county
+from generator._internal.reports.county_check import CheckJob, CheckWorker
+from generator._internal.scaffold.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
+from generator._internal.system.parallel_map import parallel_map
+
+_RULES = ("schemas/", "site_config/profiles/")
+
+
+@dataclass(frozen=True, slots=True)
+class RecordsUpgrade:
+    """The records that an upgrade rewrites, and the errors that published records have after it."""
+
+    steps: tuple[UpgradeStep, ...] = ()
+    errors: tuple[Finding, ...] = ()
+
+
+def upgraded_config(root: Path, upgrade: Upgrade) -> CountyConfig:
+    """Return the configuration as ``upgrade`` will leave it, without changing ``root``; raises SetupError."""
+    with tempfile.TemporaryDirectory() as name:
+        trial = Path(name)
+        for folder in _RULES:
+            (trial / folder).mkdir(parents=True)
+            if (root / folder).is_dir():
+                shutil.copytree(root / folder, trial / folder, dirs_exist_ok=True)
+        steps = tuple(step for step in upgrade.steps if step.path.startswith(_RULES))
+        apply_upgrade(trial, replace(upgrade, steps=steps))
+        config = load_config(root, needs_private=False, rules=trial)
+    require_valid_checks(config.catalogue)
+    return config
+
+
+def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
+    """Return what becomes of the records in the publication log under ``config``."""
+    log = config.root / LOG
+    logged = log_by_folder(read_log(log.read_bytes())[0]) if log.is_file() else {}
+    county, content = walk_county(config), config.display_path(config.settings.content)
+    tasks = [(v, text) for v in county.villages if (text := logged.get(f"{content}/{v.folder}"))]
+    job = CheckJob(config, county.townships, as_of, current_language())
+    plans = list(parallel_map(_plan_village, tasks, make_state=partial(CheckWorker, job))) if tasks else []
+    return RecordsUpgrade(
+        tuple(step for plan in plans for step in plan.steps),
+        tuple(error for plan in plans for error in plan.errors),
+    )
+
+
+def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgrade:
+    village, logged = task
+    published, listing = dict(_published(logged)), list_files(village, worker.config)
+    with use_language(worker.language):
+        held = _held_back(worker, village, listing, {})
+        folded: dict[str, bytes] = {}
+        steps = []
+        for path, resource in list(held.items()):
+            if published.get(record_name(resource)) == resource.sha256 and (new := fold_of_which(resource)):
+                then = _held_back(worker, village, listing, {**folded, path: new})
+                if then.keys() <= held.keys() - {path}:
+                    held, folded[path] = then, new
+                    steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
+        findings = [f for r in held.values() if record_name(r) in published for f in r.findings]
+        leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+        findings += (leak for leak in leaks if record_of(leak.place.file) in published)
+    return RecordsUpgrade(tuple(steps), tuple(finding for finding in findings if finding.is_error))
+
+
+def _published(logged: str) -> Iterator[tuple[str, str]]:
+    """Yield name and SHA-256 of each logged record, but for those that are known to be held back."""
+    lines = logged_lines(logged)
+    shown = {record: aspects for line in lines for record, aspects in line.shown.items()}
+    first_shown = next((line.number for line in lines if line.shown), 0)
+    for record, (*_earlier, last) in public_versions(logged).items():
+        # The server may have published with a newer program already, and held back what 0.1 had shown.
+        if last.digest and (last.line < first_shown or not is_held_back(shown.get(record, ""))):
+            yield record, last.digest
+
+
+def _held_back(
+    worker: CheckWorker, village: Village, listing: VillageFiles, contents: Mapping[str, bytes]
+) -> dict[str, Resource]:
+    """Return by path the resources that are held back if the files named in ``contents`` hold those bytes."""
+    files = tuple(
+        file.holding(contents[file.display_path]) if file.display_path in contents else file
+        for file in listing.files
+    )
+    package = worker.package_reader.read_package(village, replace(listing, files=files))
+    resources = check_tables(package, worker.config, worker.as_of).resources
+    clear_balance_cache()
+    return {resource.path: resource for resource in resources if resource.is_held_back}

@@ -1,0 +1,193 @@
+"""The county of each release is upgraded and published; ``counties/make.sh`` tells what two of them hold."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from generator.cli import verbs
+from tests.released.entrances import route_lines, verb_lines
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import Desk
+from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
+from tests.support.git.repositories import Repo
+from tests.support.once import made_once
+
+VILLAGE = "content/dong/xi"
+
+
+def publish(repo: Repo) -> None:
+    repo.git("add", "--all")
+    repo.git("commit", "--quiet", "--allow-empty", "--message", "升级")
+    cunwu("build", "--workers", "1", cwd=repo.root)
+    done = cunwu("publish", "../www", cwd=repo.root)
+    assert done.returncode == 0, done.stdout + done.stderr
+    repo.git("commit", "--quiet", "--all", "--message", "登记")
+
+
+@pytest.fixture
+def county(release: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    def make(work: Path) -> None:
+        repo = unpack_county(release, work)
+        done = cunwu("upgrade", "--apply", repo.root)
+        assert done.returncode == 0, done.stderr
+        publish(repo)
+
+    return made_once(tmp_path_factory, f"upgraded-{release}", make) / "county"
+
+
+def page(county: Path, address: str) -> str:
+    return (county / "../www/current/xi" / address / "index.html").read_text("utf-8")
+
+
+def corrections(county: Path) -> list[tuple[str, str]]:
+    report = json.loads(
+        cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county).stdout
+    )
+    return sorted((one["file"].removeprefix(f"{VILLAGE}/"), one["kind"]) for one in report["corrections"])
+
+
+def refused(said: str) -> set[str]:
+    return set(re.findall(rf"^  \S*{VILLAGE}/(\S+) .*错误", said, re.MULTILINE))
+
+
+def edit(path: Path, old: str, new: str) -> None:
+    text = path.read_text("utf-8")
+    assert old in text
+    path.write_text(text.replace(old, new, 1), "utf-8")
+
+
+@pytest.mark.parametrize("release", COUNTIES)
+def test_log_seals_and_site_verify(county: Path):
+    done = cunwu("verify", "../www/current", "--all", cwd=county)
+
+    assert done.returncode == 0 and "日志 2 条" in done.stdout, done.stdout
+
+
+@pytest.mark.parametrize("release", ["e191634", "88cd3edd"])
+def test_sound_records_are_neither_withdrawn_nor_corrected(county: Path):
+    assert "state=held" not in (county / "disclosure-log.jsonl").read_text("utf-8")
+    assert corrections(county) == []
+
+
+@pytest.mark.parametrize("release", ["88cd3edd"])
+def test_pages_keep_their_addresses_the_list_its_names_and_the_month_the_bank_s_mark(county: Path):
+    addresses = (COUNTIES["88cd3edd"] / "addresses.txt").read_text("utf-8").split()
+
+    assert [address for address in addresses if not (county / "../www/current" / address).is_file()] == []
+    assert "田某甲" in page(county, "subsidy/2026Q3--elderly")
+    assert "已与银行对账" in page(county, "finance/2026-08")
+
+
+@pytest.mark.parametrize("release", ["88cd3edd"])
+def test_a_stored_statement_still_agrees_with_the_ledger(county: Path):
+    done = cunwu("bank", "show", "--village", "xi", "--period", "2026-08", cwd=county)
+
+    assert done.returncode == 0 and "银行 2 笔，账上 2 笔" in done.stdout
+
+
+@pytest.mark.parametrize("release", ["88cd3edd"])
+def test_a_closed_flag_stays_closed_with_its_answer(county: Path):
+    (then,) = json.loads((COUNTIES["88cd3edd"] / "flags.json").read_bytes())
+
+    (now,) = json.loads(cunwu("flags", "--format", "json", cwd=county).stdout)
+
+    assert (now["id"], now["state"]) == (then["id"], "closed") and now.keys() >= then.keys()
+    assert "村民代表会议通过，记录在村里" in str(now)
+
+
+@pytest.fixture
+def desk(tmp_path: Path) -> Desk:
+    (tmp_path / "desk").mkdir()
+    with closing(sqlite3.connect(tmp_path / "desk/accounts.sqlite")) as database:
+        database.executescript((COUNTIES["88cd3edd"] / "accounts.sql").read_text("utf-8"))
+    return Desk(unpack_county("88cd3edd", tmp_path).root, tmp_path / "desk")
+
+
+def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
+    clerk, auditor = desk.browser(), desk.browser()
+
+    clerk.sign_in("clerk")
+    auditor.sign_in("auditor")
+
+    assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
+
+
+def test_every_released_verb_option_and_route_is_still_there(desk: Desk):
+    released = set((RELEASED / "entrances-3.txt").read_text("utf-8").splitlines())
+
+    assert released - {*verb_lines(verbs), *route_lines(desk.app)} == set()
+
+
+@pytest.mark.parametrize("release", ["172c05c"])
+@pytest.mark.parametrize(
+    ("address", "words", "total", "counted_twice"),
+    [
+        ("cadre_pay/2026Q3", "其中：文书", "21,600", "26,100"),
+        ("water/2026-09", "其中：养殖场（水费 60.00 元）", "二组", "354.00"),
+    ],
+)
+def test_a_table_with_a_total_or_a_breakdown_stays_online_and_counts_nothing_twice(
+    county: Path, address: str, words: str, total: str, counted_twice: str
+):
+    text = re.sub("<[^>]*>", "", page(county, address))
+
+    assert (words in text, total in text, counted_twice in text) == (True, True, False)
+
+
+def test_a_withdrawal_stays_on_record_when_the_server_publishes_first_and_the_table_returns(tmp_path: Path):
+    repo = unpack_county("172c05c", tmp_path)
+    publish(repo)
+
+    cunwu("upgrade", "--apply", repo.root)
+    publish(repo)
+
+    assert [kind for path, kind in corrections(repo.root) if "cadre_pay" in path] == ["改动", "整份撤下"]
+    assert "其中：文书" in page(repo.root, "cadre_pay/2026Q3")
+
+
+def test_records_are_judged_by_the_schemas_that_the_upgrade_brings(tmp_path: Path):
+    root = unpack_county("e191634", tmp_path).root
+    # The first release's schema allows four digits.
+    edit(root / VILLAGE / "finance/2026-02.csv", "\n001,", "\n00001,")
+
+    assert refused(cunwu("upgrade", root).stdout) == set()
+
+
+def test_a_breakdown_is_left_alone_where_the_rewritten_table_would_not_pass(tmp_path: Path):
+    repo = unpack_county("172c05c", tmp_path)
+    edit(repo.root / "schemas/water.yaml", "required: true", "required: true, maxLength: 8")
+
+    assert "water/2026-09.csv" in refused(cunwu("upgrade", "--apply", repo.root).stdout)
+    assert not repo.git("status", "--porcelain", f"{VILLAGE}/water")
+
+
+def test_a_set_up_error_is_named_beforehand(tmp_path: Path):
+    root = unpack_county("172c05c", tmp_path).root
+    edit(root / "schemas/finance.yaml", "结余, type: number, unit: 元", "结余, type: number, unit: 万元")
+
+    assert re.search("schemas/finance.yaml.*单位（unit）要一样", cunwu("upgrade", root).stdout)
+    assert cunwu("upgrade", "--apply", root).returncode == 3
+
+
+def test_a_word_that_never_matched_draws_one_reminder(tmp_path: Path):
+    said = cunwu("check", cwd=unpack_county("172c05c", tmp_path).root).stdout
+
+    assert len(re.findall(r"提醒.*「已交」是「交了」.*\[rule-unused]", said)) == 1
+
+
+def test_a_clone_without_the_lists_pins_another_engine(tmp_path: Path):
+    root = unpack_county("88cd3edd", tmp_path).root
+    shutil.rmtree(tmp_path / "county-private")
+    requirement = f"cunwu==0.2.0 --hash=sha256:{'a' * 64}"
+
+    done = cunwu("upgrade", "--engine", requirement, "--apply", root)
+
+    assert (done.returncode, done.stderr, refused(done.stdout)) == (0, "", set())
+    assert requirement in (root / "ci/engine.txt").read_text("utf-8")

@@ -1,0 +1,26 @@
+"""The counties that earlier releases made and published."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+from tests.support.copies import lay
+from tests.support.git.repositories import Repo
+
+RELEASED = Path(__file__).parents[2] / "released"
+COUNTIES = {
+    "e191634": RELEASED,
+    "172c05c": RELEASED / "counties/172c05c",
+    "88cd3edd": RELEASED / "counties/88cd3edd",
+}
+
+
+def unpack_county(release: str, work: Path) -> Repo:
+    """Return the county of ``release`` in ``work/county``, with its private folder beside it."""
+    repo = Repo(work / "county")
+    history = (COUNTIES[release] / "county.fast-export").read_bytes()
+    subprocess.run(["git", "fast-import", "--quiet"], input=history, cwd=repo.root, check=True)
+    repo.git("reset", "--quiet", "--hard")
+    lay(COUNTIES[release] / "private", work / "county-private/content")
+    return repo
