@@ -3,7 +3,7 @@ title: 换届选举
 description: 选举的登记、投票、计票和当选结果，首次投票与另行选举分别列出
 fields:
   - {name: 名称, type: string, example: 第十二届村民委员会换届选举, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类型, type: string, example: 换届, role: kind, constraints: {required: true, enum: [换届, 补选, 罢免]}}
+  - {name: 类型, type: string, example: 换届, role: kind, constraints: {enum: [换届, 补选, 罢免]}}
   - {name: 选举方式, type: string, example: 全体选民, role: mode, constraints: {enum: [全体选民, 户代表, 居民代表, 村民代表会议]}}
   - {name: 提名方式, type: string, example: 村民提名, role: nomination, constraints: {enum: [村民提名, 居民提名, 不提名候选人]}}
   - {name: 应选总数, type: integer, unit: 人, example: "5", role: seats, description: 换届时写整个委员会的人数, constraints: {minimum: "1"}}
@@ -28,8 +28,8 @@ parts:
     fields:
       - {name: 轮次, type: string, example: 首次投票, role: round, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 投票日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
-      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记], constraints: {required: true, minimum: "0"}}
-      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], constraints: {required: true, minimum: "0"}}
+      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记], constraints: {minimum: "0"}}
+      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], constraints: {minimum: "0"}}
       - {name: 委托投票, type: integer, unit: 人, example: "35", role: proxies, constraints: {minimum: "0"}}
       - {name: 本人投票, type: integer, unit: 人, example: "667", role: self, constraints: {minimum: "0"}}
       - {name: 中心会场, type: integer, unit: 人, example: "430", role: centre, constraints: {minimum: "0"}}
@@ -39,11 +39,18 @@ parts:
       - {name: 一人最多受托, type: integer, unit: 人, example: "3", role: most_held, constraints: {minimum: "0"}}
       - {name: 候选人受托, type: string, example: 否, constraints: {enum: [是, 否]}}
       - {name: 参选率, type: number, unit: "%", example: "86.45", constraints: {minimum: "0", maximum: "100"}}
-      - {name: 发出选票, type: integer, unit: 张, example: "702", role: issued, aliases: [发出], constraints: {required: true, minimum: "0"}}
-      - {name: 收回选票, type: integer, unit: 张, example: "700", role: returned, aliases: [收回], constraints: {required: true, minimum: "0"}}
-      - {name: 有效票, type: integer, unit: 张, example: "688", role: valid, aliases: [有效选票], constraints: {required: true, minimum: "0"}}
-      - {name: 废票, type: integer, unit: 张, example: "12", role: invalid, aliases: [无效票, 无效选票, 作废票], constraints: {required: true, minimum: "0"}}
+      - {name: 发出选票, type: integer, unit: 张, example: "702", role: issued, aliases: [发出], constraints: {minimum: "0"}}
+      - {name: 收回选票, type: integer, unit: 张, example: "700", role: returned, aliases: [收回], constraints: {minimum: "0"}}
+      - {name: 有效票, type: integer, unit: 张, example: "688", role: valid, aliases: [有效选票], constraints: {minimum: "0"}}
+      - {name: 废票, type: integer, unit: 张, example: "12", role: invalid, aliases: [无效票, 无效选票, 作废票], constraints: {minimum: "0"}}
     primaryKey: [轮次]
+    short:
+      ask: [登记选民, 参加投票]
+      keys: {登记选民: [登记选民数, 选民人数], 参加投票: [参加投票人数, 投票人数]}
+      defaults: {轮次: 首次投票}
+      in_head: true
+      from_head: {投票日: 选举日}
+      implied_by: 候选人
   职数:
     title: 应选职数
     fields:
@@ -51,6 +58,10 @@ parts:
       - {name: 职务, type: string, example: 主任, role: post, constraints: {required: true}}
       - {name: 应选, type: integer, unit: 人, example: "1", role: seats, constraints: {required: true, minimum: "1"}}
     primaryKey: [轮次, 职务]
+    short:
+      keys: {职务: [职位], 应选: [应选名额, 应选人数, 名额, 人数]}
+      defaults: {轮次: 首次投票}
+      optional: true
   候选人:
     title: 候选人得票
     fields:
@@ -65,6 +76,11 @@ parts:
       - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, aliases: [弃权票], constraints: {minimum: "0"}}
       - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
     primaryKey: [轮次, 职务, 姓名]
+    short:
+      ask: [姓名, 职务, 得票, 结果]
+      keys: {职务: [职位], 结果: [当选]}
+      spellings: {结果: {是: 当选, 否: 未当选, 落选: 未当选}}
+      defaults: {轮次: 首次投票}
   公告:
     title: 公告
     fields:
@@ -119,6 +135,17 @@ parts:
       - {name: 废票, type: integer, unit: 张, example: "4", role: invalid, constraints: {required: true, minimum: "0"}}
       - {name: 结果, type: string, example: 罢免通过, role: outcome, constraints: {required: true, enum: [罢免通过, 罢免未通过]}}
     primaryKey: [职务, 姓名, 投票日]
+short:
+  ask: [名称, 类型, 选举日, 应选总数]
+  keys:
+    名称: [标题, 选举名称]
+    选举日: [日期, 选举日期, 选举时间, 投票日, 投票日期]
+    应选总数: [应选, 应选名额, 应选人数, 名额]
+    说明: [备注]
+    投票: [投票情况]
+    职数: [应选, 应选名额, 应选人数, 应选职数, 名额]
+    候选人: [候选人得票, 选举结果]
+  spellings: {类型: {换届选举: 换届}}
 disclosure:
   category: election
   question: 谁当选了，得了多少票，过半没有？
@@ -229,5 +256,5 @@ disclosure:
     ratios: {rules: [{part: 投票, is: 参选率, of: 参加投票, base: 登记选民}]}
     ballots: {rounds: 投票, seats: 职数, results: 候选人, elected: 当选, roll: 选民登记}
     majority: {rounds: 投票, seats: 职数, results: 候选人, first: 首次投票, again: 另行选举, elected: 当选}
-    contest: {rounds: 投票, seats: 职数, results: 候选人, committee: 选举委员会, first: 首次投票, elected: 当选, whole: 换届, woman: 女, relative: 是, without: [不提名候选人]}
+    contest: {rounds: 投票, seats: 职数, results: 候选人, committee: 选举委员会, first: 首次投票, elected: 当选, whole: 换届, woman: 女, relative: 是, without: [不提名候选人], single: [主任, 村主任, 村委会主任, 村民委员会主任, 居委会主任, 居民委员会主任]}
     recall: {part: 罢免, representatives: 代表联名, passed: 罢免通过}

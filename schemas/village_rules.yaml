@@ -13,9 +13,12 @@ parts:
     title: 条款
     fields:
       - {name: 条, type: integer, example: "1", role: number, constraints: {required: true, minimum: "1"}}
-      - {name: 标题, type: string, example: 公共卫生, role: lead, constraints: {required: true, maxLength: 30}}
+      - {name: 标题, type: string, example: 公共卫生, role: lead, constraints: {maxLength: 30}}
       - {name: 内容, type: string, example: 每周五各户打扫门前院坝。, role: text, constraints: {required: true, maxLength: 1000}}
     primaryKey: [条]
+    short:
+      ask: [内容]
+      keys: {条: [序号], 内容: [正文, 条文]}
   步骤:
     title: 制定过程
     fields:
@@ -23,18 +26,32 @@ parts:
       - {name: 日期, type: date, example: "2024-04-02", role: date, constraints: {required: true}}
       - {name: 说明, type: string, example: 走访 186 户, constraints: {maxLength: 200}}
     primaryKey: [步骤]
+    short: {optional: true}
   表决:
     title: 表决
     fields:
       - {name: 会议, type: string, example: 村民代表会议, role: body, constraints: {required: true, enum: [村民会议, 村民代表会议, 村民小组会议, 居民会议, 居民代表会议, 成员大会, 成员代表大会, 理事会, 党员大会, 社区议事会]}}
       - {name: 日期, type: date, example: "2024-06-20", role: date, constraints: {required: true}}
       - {name: 参会方式, type: string, example: 成年村民, role: by, constraints: {enum: [成年村民, 成年居民, 户代表]}}
-      - {name: 应到, type: integer, unit: 人, example: "42", role: members, constraints: {required: true, minimum: "1"}}
-      - {name: 实到, type: integer, unit: 人, example: "38", role: present, constraints: {required: true, minimum: "0"}}
-      - {name: 同意, type: integer, unit: 人, example: "36", role: yes, constraints: {required: true, minimum: "0"}}
-      - {name: 反对, type: integer, unit: 人, example: "1", role: "no", constraints: {required: true, minimum: "0"}}
-      - {name: 弃权, type: integer, unit: 人, example: "1", role: abstained, constraints: {required: true, minimum: "0"}}
+      - {name: 应到, type: integer, unit: 人, example: "42", role: members, constraints: {minimum: "1"}}
+      - {name: 实到, type: integer, unit: 人, example: "38", role: present, constraints: {minimum: "0"}}
+      - {name: 同意, type: integer, unit: 人, example: "36", role: yes, constraints: {minimum: "0"}}
+      - {name: 反对, type: integer, unit: 人, example: "1", role: "no", constraints: {minimum: "0"}}
+      - {name: 弃权, type: integer, unit: 人, example: "1", role: abstained, constraints: {minimum: "0"}}
     primaryKey: [会议, 日期]
+    short:
+      keys: {会议: [通过会议], 同意: [赞成]}
+      in_head: true
+      from_head: {日期: 通过日期}
+short:
+  ask: [名称, 通过日期]
+  keys:
+    名称: [标题]
+    通过日期: [通过日, 通过时间]
+    施行日期: [生效日期, 实施日期]
+    序言: [前言]
+    条款: [条文, 内容, 正文]
+    步骤: [制定过程]
 disclosure:
   category: rules
   question: 村里现在守的是哪一版规矩，怎么定下来的？

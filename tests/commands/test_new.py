@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shutil
+
 import pytest
 
 from tests.support.cli import cunwu
@@ -14,6 +16,17 @@ def test_a_village_may_be_named_by_slug_code_former_code_or_name(county, village
     assert done.returncode == 0, done.stderr
     written = (county / "content/qingxi/qingshi/finance/2026-10.csv").read_text(encoding="utf-8")
     assert written == "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
+
+
+def test_a_first_ledger_has_four_columns_unless_all_are_asked_for(county):
+    folder = county / "content/qingxi/qingshi/finance"
+    shutil.rmtree(folder)
+
+    cunwu("new", "青石村", "finance", "2026-10", "--root", county)
+    cunwu("new", "青石村", "finance", "2026-11", "--full", "--root", county)
+
+    assert (folder / "2026-10.csv").read_text(encoding="utf-8") == "日期,摘要,收入,支出\n"
+    assert (folder / "2026-11.csv").read_text(encoding="utf-8").startswith("序号,日期,凭证号,摘要,主体,")
 
 
 def test_a_list_of_persons_goes_to_the_private_root(county):

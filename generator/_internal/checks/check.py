@@ -171,7 +171,9 @@ def run_checks(checks: Sequence[Check], resource: Resource, context: CheckContex
     """Yield the findings of one check, or of each of its rules in turn."""
     shared: dict[object, Sequence[int]] = {}
     for check in checks:
-        yield from check.check(Rows(resource, context, *check.select(resource), shared))
+        table, indexes = check.select(resource)
+        if not table.is_left_out:
+            yield from check.check(Rows(resource, context, table, indexes, shared))
 
 
 @contextmanager

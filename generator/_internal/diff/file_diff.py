@@ -24,9 +24,10 @@ from generator._internal.diff.text_table import (
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.messages import N_, WORDING, _
 from generator._internal.model.finding import Finding
-from generator._internal.model.item import TableSchema
+from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.records.commitment_file import read_commitment
+from generator._internal.records.full_form import full_form
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
@@ -140,7 +141,7 @@ def tables_by_part(
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
     is_list = subject.item is not None and subject.item.is_private
     if not subject.path.endswith(".csv"):
-        return {} if is_list else _document(text)
+        return {} if is_list else _document(text, subject.item)
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
     table = parse_text_table(text, near_table)
     if isinstance(table, CompareProblem):
@@ -181,12 +182,14 @@ def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
     return sums
 
 
-def _document(text: str) -> dict[str, TextTable] | CompareProblem:
+def _document(text: str, item: DisclosureItem | None) -> dict[str, TextTable] | CompareProblem:
     """Return a document's head as a table of facts, and each of its lists as a table."""
     document = read_yaml(text)
     if document.problems:
         problem = document.problems[0]
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
+    if item is not None and item.is_document:
+        document = full_form(document, item.schema, item.parts)
     value: object = document.value
     if not isinstance(value, dict):
         return CompareProblem(_("这份文件不是一份填好的记录"), 1)
@@ -195,6 +198,9 @@ def _document(text: str) -> dict[str, TextTable] | CompareProblem:
     for name, content in value.items():
         if isinstance(content, list) and content and all(isinstance(row, dict) for row in content):
             columns = tuple(dict.fromkeys(key for row in content for key in row))
+            if item is not None and name in item.parts:
+                known = (column.name for column in item.parts[name].fields if column.name in columns)
+                columns = tuple(dict.fromkeys((*known, *columns)))
             tables[name] = table_of(
                 columns, [[_text(row.get(column, "")) for column in columns] for row in content]
             )

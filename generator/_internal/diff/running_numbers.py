@@ -47,4 +47,6 @@ def is_cited(item: DisclosureItem, column: str) -> bool:
 def has_running_number(schema: TableSchema, item: DisclosureItem | None) -> bool:
     """Return whether the table's key only counts its rows."""
     key = schema.primary_key
+    if key == (schema.name_of("number"),) and schema.name_of("text"):
+        return True  # the articles of a rule book
     return len(key) == 1 and key[0] in SERIAL and not (item is not None and is_cited(item, key[0]))

@@ -66,12 +66,35 @@ class Field:
 
 
 @dataclass(frozen=True, slots=True)
+class ShortForm:
+    """What a schema states under ``short``, for a document's head or for one of its lists."""
+
+    # The fields of a new file.
+    ask: tuple[str, ...] = ()
+    # Further keys of a field or list. Unlike a field's own aliases, they are not looked for in prose.
+    keys: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    # Other words for the allowed values, by field and word.
+    spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    # What an empty cell means, as long as the document has no other value in a column of that name.
+    defaults: Mapping[str, str] = field(default_factory=dict)
+    # The fields of a list's only row may stand in the head.
+    in_head: bool = False
+    # The field of the head that an empty cell of the only row repeats.
+    from_head: Mapping[str, str] = field(default_factory=dict)
+    # The list has one row, written or not, whenever this other list has rows.
+    implied_by: str = ""
+    # Checks do not ask for the list; the page says that it is absent.
+    is_optional: bool = False
+
+
+@dataclass(frozen=True, slots=True)
 class TableSchema:
     """The columns and keys of one table, be it a file or a part of a document."""
 
     fields: tuple[Field, ...]
     primary_key: tuple[str, ...] = ()
     title: str = ""
+    short: ShortForm = field(default_factory=ShortForm, repr=False, hash=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:

@@ -42,6 +42,11 @@ class Table:
     def __len__(self) -> int:
         return len(self.lines)
 
+    @property
+    def is_left_out(self) -> bool:
+        """Return whether this is a list that a document may leave out, and does."""
+        return not self.lines and self.schema.short.is_optional
+
     def column(self, name: str) -> Sequence[Any]:
         """Return the typed cells of ``name``, top to bottom."""
         return self.values[name]

@@ -16,6 +16,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.full_form import full_form, names_by_key
 from generator._internal.records.table_reader import TableReader
 
 # Message arguments of a YAML problem that hold our own wording, never the file's content.
@@ -34,8 +35,10 @@ def read_document(
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
     names = [field.name for field in head.schema.fields]
-    keys = {*names, *parts, *(field.name for part in parts.values() for field in part.schema.fields)}
-    document = parse_yaml(text, keys)
+    schemas = {name: reader.schema for name, reader in parts.items()}
+    keys = {*parts, *(key for schema in (head.schema, *schemas.values()) for key in names_by_key(schema))}
+    typed = parse_yaml(text, keys)
+    document = full_form(typed, head.schema, schemas)
     findings = [
         _yaml_finding(problem, file, head, keys)
         for problem in (*document.problems, *document.doubts)
@@ -51,10 +54,17 @@ def read_document(
     findings += _non_scalar_findings(record, lines, file)
     table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)
     findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
-    tables = {
-        name: _read_part(record.get(name), name, document, file, reader, findings)
-        for name, reader in parts.items()
-    }
+    wrong = {finding.place.column for finding in cell_findings if finding.is_error}
+    tables = {}
+    for name, reader in parts.items():
+        found: list[Finding] = []
+        tables[name] = part = _read_part(record.get(name), name, document, file, reader, found)
+        if len(part) == 1 and not isinstance(typed.value.get(name), list):
+            own_lines = {key: document.line_of(name, 0, key) for key in record[name][0]}
+            tables[name] = replace(part, cell_lines=own_lines)
+            found = [_at_key(finding, own_lines) for finding in found]
+        repeated = {column for column, source in reader.schema.short.from_head.items() if source in wrong}
+        findings += [finding for finding in found if finding.place.column not in repeated]
     return replace(table, cell_lines=lines), tables, findings
 
 
@@ -88,6 +98,8 @@ def _unknown_keys(
         cause = _chinese_colon_finding(key, keys, Place(file, document.line_of(*path, key)))
         if cause is not None:
             yield cause
+        elif (name := names_by_key(reader.schema).get(key)) is not None:
+            yield Finding.of("yaml-duplicate-key", Place(file, document.line_of(*path, key), key), key=name)
         else:
             quoted_key = reader.shown(key)
             place = Place(file, document.line_of(*path, key), None if reader.hides_values else quoted_key)

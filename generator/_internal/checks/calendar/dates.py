@@ -266,6 +266,10 @@ class Stages(Check):
         """Return the list of the stages."""
         return resource.parts[self.part], range(len(resource.parts[self.part]))
 
+    def all_missing(self, resource: Resource) -> Finding:
+        """Return the warning that a record shows none of the stages."""
+        return Finding.of("stages-missing", Place(resource.path, 1), stages="、".join(self.order))
+
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning for each stage that is missing or dated before the stage it should follow.
 
@@ -274,7 +278,7 @@ class Stages(Check):
         path, lines = rows.resource.path, rows.table.lines
         if not rows.indexes:
             # One sentence: a warning for each stage would fill a phone's screen above the text itself.
-            yield Finding.of("stages-missing", Place(path, 1), stages="、".join(self.order))
+            yield self.all_missing(rows.resource)
             return
         dates: dict[str, tuple[date, int]] = {}
         for index, stage, day in rows.filled(self.stage, self.date):

@@ -6,9 +6,9 @@ round of voting and a post.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
@@ -25,9 +25,11 @@ Race = tuple[str, str]
 
 # Ways to vote in a round; each group must add up to the number who voted.
 _VOTING_METHODS = (("self", "proxies"), ("centre", "station", "box"))
+# The counts of a round; a record may lack any of them.
+ROUND_COUNTS = ("registered", "voted", "issued", "returned", "valid", "invalid")
+MEETING_COUNTS = ("members", "present", "yes", "no", "abstained")
 # The roles of columns that count persons or ballots.
-_ELECTION_COUNT_ROLES = ("registered", "voted", "issued", "returned", "valid", "invalid", "votes", "seats")
-_MEETING_COUNT_ROLES = ("members", "present", "yes", "no", "abstained", "signers", "eligible")
+_COUNT_ROLES = (*ROUND_COUNTS, *MEETING_COUNTS, "votes", "seats", "signers", "eligible")
 
 
 def by_role(table: Table) -> list[tuple[Row, int]]:
@@ -55,13 +57,15 @@ class VoteCheck(Check):
 
     # The roles that the part named by each option must have, in required columns.
     part_roles: ClassVar[Mapping[str, tuple[str, ...]]] = {}
+    # The roles among them that the check can do without.
+    optional_roles: ClassVar[tuple[str, ...]] = ()
 
     def require_columns(self, item: DisclosureItem) -> None:
         """Require the ``part_roles`` in each part that the check names."""
         for option, roles in self.part_roles.items():
             part = getattr(self, option)
             for column in (column_with_role(item.parts[part], role) for role in roles if part):
-                if not column.is_required:
+                if not column.is_required and column.role not in self.optional_roles:
                     raise OptionError(_("「{key}」这一列要写明 required: true").format(key=column.name))
                 if not _has_type_for_role(column):
                     raise OptionError(
@@ -70,7 +74,7 @@ class VoteCheck(Check):
 
 
 def _has_type_for_role(column: Field) -> bool:
-    if column.role in (*_ELECTION_COUNT_ROLES, *_MEETING_COUNT_ROLES):
+    if column.role in _COUNT_ROLES:
         return column.type == "integer"
     if column.role in ("date", "asked"):
         return column.type == "date"
@@ -94,6 +98,7 @@ class Ballots(VoteCheck):
         "seats": ("round", "post", "seats"),
         "results": ("round", "post", "votes", "outcome"),
     }
+    optional_roles = ROUND_COUNTS
 
     rounds: Part
     seats: Part
@@ -104,14 +109,33 @@ class Ballots(VoteCheck):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield findings where counts of voters, ballots and votes cannot all be true."""
         resource, rounds = rows.resource, rows.resource.parts[self.rounds]
-        valid: dict[str, int] = {}
         for row, line in by_role(rounds):
-            valid[row["round"]] = row["valid"]
             yield from _round_findings(resource, rounds, row, line)
             yield from _voting_method_findings(resource, rounds, row, line)
-        yield from _vote_findings(resource, self, valid)
+        yield from _vote_findings(resource, self)
         if self.roll:
             yield from _voter_roll_findings(resource, rounds, resource.parts[self.roll])
+
+
+class Ceiling(NamedTuple):
+    """The stated count of a round that a figure cannot exceed."""
+
+    role: str
+    name: str
+    most: int
+
+
+def ceiling_of(rounds: Table, row: Row, role: str = "valid") -> Ceiling | None:
+    """Return a round's count of ``role``, or else the least of the stated counts that contain it."""
+    wider = ROUND_COUNTS[: ROUND_COUNTS.index(role)] if row[role] is None else (role,)
+    least = min((one for one in reversed(wider) if row[one] is not None), key=row.__getitem__, default=None)
+    return Ceiling(least, role_names(rounds)[least], row[least]) if least else None
+
+
+def _excess(place: Place, row: Row, name: str, count: int, ceiling: Ceiling | None) -> Iterator[Finding]:
+    if ceiling is not None and count > ceiling.most:
+        counts = {"less": name, "less_count": count, "more": ceiling.name, "more_count": ceiling.most}
+        yield Finding.of("ballots-exceed", place, round=row["round"], **counts)
 
 
 def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
@@ -125,14 +149,22 @@ def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> I
         ("holders", "proxies"),
         ("most_held", "proxies"),
     )
-    for less, more in limits:
-        part, whole = row.get(less), row.get(more)
-        if part is not None and whole is not None and part > whole:
-            place = Place(resource.path, line, names[less])
-            message_args = {"less": names[less], "less_count": part, "more": names[more], "more_count": whole}
-            yield Finding.of("ballots-exceed", place, round=row["round"], **message_args)
-    if row["valid"] + row["invalid"] != row["returned"]:
-        place = Place(resource.path, line, names["valid"])
+
+    def place_of(role: str) -> Place:
+        return Place(resource.path, rounds.cell_lines.get(names[role], line), names[role])
+
+    for less, wider in limits:
+        more = "registered" if wider == "voted" and row["voted"] is None else wider
+        if row.get(less) is not None and row.get(more) is not None:
+            yield from _excess(
+                place_of(less), row, names[less], row[less], Ceiling(more, names[more], row[more])
+            )
+    if None in (row["valid"], row["invalid"], row["returned"]):
+        if stated := [role for role in ("valid", "invalid") if row[role] is not None]:
+            name, total = " ＋ ".join(names[role] for role in stated), sum(row[role] for role in stated)
+            yield from _excess(place_of(stated[0]), row, name, total, ceiling_of(rounds, row, "returned"))
+    elif row["valid"] + row["invalid"] != row["returned"]:
+        place = place_of("valid")
         counts = {key: row[key] for key in ("round", "valid", "invalid", "returned")}
         yield Finding.of("ballots-split", place, **counts)
 
@@ -140,7 +172,7 @@ def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> I
 def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
     """Check each way to vote; a sum that lacks a part can still be too large."""
     names = role_names(rounds)
-    for roles in _VOTING_METHODS:
+    for roles in _VOTING_METHODS if row["voted"] is not None else ():
         stated_roles = [role for role in roles if row.get(role) is not None]
         if stated_roles == ["proxies"]:
             continue  # ballots-exceed has reported it
@@ -161,46 +193,67 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
         yield Finding.of("ballots-proxies", place, round=row["round"], **message_args)
 
 
-def _vote_findings(resource: Resource, check: Ballots, valid: Mapping[str, int]) -> Iterator[Finding]:
-    results = resource.parts[check.results]
-    names = role_names(results)
-    seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
-    votes: dict[Race, int] = {}
-    elected: dict[Race, int] = {}
-    lines: dict[Race, int] = {}
+def races_of(results: Table) -> dict[Race, list[tuple[Row, int]]]:
+    """Return the candidates of each race, with their lines."""
+    races: dict[Race, list[tuple[Row, int]]] = {}
     for row, line in by_role(results):
-        race = (row["round"], row["post"])
-        lines.setdefault(race, line)
-        votes[race] = votes.get(race, 0) + row["votes"]
-        elected[race] = elected.get(race, 0) + (row["outcome"] == check.elected)
-        if row["round"] in valid:
-            yield from _candidate_vote_findings(resource, results, row, line, valid[row["round"]])
-    for race, line in lines.items():
-        place = Place(resource.path, line, names["votes"])
-        if race not in seats or race[0] not in valid:
-            part = check.seats if race not in seats else check.rounds
+        races.setdefault((row["round"], row["post"]), []).append((row, line))
+    return races
+
+
+def _vote_findings(resource: Resource, check: Ballots) -> Iterator[Finding]:
+    results, rounds = resource.parts[check.results], resource.parts[check.rounds]
+    ceilings = {row["round"]: ceiling_of(rounds, row) for row, _line in by_role(rounds)}
+    seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
+    for row, line in by_role(results):
+        if ceiling := ceilings.get(row["round"]):
+            yield from _candidate_vote_findings(resource, results, row, line, ceiling)
+    for race, entries in races_of(results).items():
+        lacks_seats = race not in seats and not resource.parts[check.seats].is_left_out
+        if lacks_seats or race[0] not in ceilings:
+            place = Place(resource.path, entries[0][1], role_names(results)["votes"])
+            part = check.seats if lacks_seats else check.rounds
             yield Finding.of("ballots-reference", place, round=race[0], post=race[1], part=part)
-            continue
-        message_args = {"post": race[1], "seats": seats[race], "votes": votes[race], "valid": valid[race[0]]}
-        if votes[race] > valid[race[0]] * seats[race]:
-            yield Finding.of("ballots-ceiling", place, **message_args)
-        if elected[race] > seats[race]:
-            place = Place(resource.path, line, names["outcome"])
-            yield Finding.of("ballots-seats", place, elected=elected[race], **message_args)
+        elif race in seats:
+            yield from seat_findings(resource, check, entries, seats[race])
+    total = head_of(resource).get("seats")
+    if total and len(results) and resource.parts[check.seats].is_left_out:
+        yield from seat_findings(resource, check, by_role(results), total)
+
+
+def seat_findings(
+    resource: Resource, check: Ballots, entries: Sequence[tuple[Row, int]], seats: int
+) -> Iterator[Finding]:
+    """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
+    names, rounds = role_names(resource.parts[check.results]), resource.parts[check.rounds]
+    post, line = "、".join(dict.fromkeys(row["post"] for row, _line in entries)), entries[0][1]
+    place = Place(resource.path, line, names["votes"])
+    for count, _count_line in by_role(rounds):
+        votes = sum(row["votes"] for row, _line in entries if row["round"] == count["round"])
+        ceiling = ceiling_of(rounds, count)
+        if ceiling is not None and votes > ceiling.most * seats:
+            counts = {"seats": seats, "votes": votes, "whole": ceiling.name, "valid": ceiling.most}
+            yield Finding.of("ballots-ceiling", place, post=post, **counts)
+    elected = sum(row["outcome"] == check.elected for row, _line in entries)
+    if elected > seats:
+        place = Place(resource.path, line, names["outcome"])
+        yield Finding.of("ballots-seats", place, post=post, seats=seats, elected=elected)
 
 
 def _candidate_vote_findings(
-    resource: Resource, results: Table, row: Row, line: int, valid: int
+    resource: Resource, results: Table, row: Row, line: int, ceiling: Ceiling
 ) -> Iterator[Finding]:
     """Check the votes for one candidate, and those against and withheld where they were counted too."""
-    place = Place(resource.path, line, role_names(results)["votes"])
-    if row["votes"] > valid:
-        yield Finding.of("ballots-votes", place, votes=row["votes"], valid=valid)
-        return
-    counted = [row.get(role) for role in ("against", "abstained")]
-    total = row["votes"] + sum(count for count in counted if count is not None)
-    if total > valid or (None not in counted and total != valid):
-        yield Finding.of("ballots-answers", place, sum=total, valid=valid)
+    names, roles = role_names(results), ("votes", "against", "abstained")
+    place = Place(resource.path, line, names["votes"])
+    stated = [role for role in roles if row.get(role) is not None]
+    total = sum(row[role] for role in stated)
+    if ceiling.role != "valid":
+        yield from _excess(place, row, " ＋ ".join(names[role] for role in stated), total, ceiling)
+    elif row["votes"] > ceiling.most:
+        yield Finding.of("ballots-votes", place, votes=row["votes"], valid=ceiling.most)
+    elif total > ceiling.most or (len(stated) == len(roles) and total != ceiling.most):
+        yield Finding.of("ballots-answers", place, sum=total, valid=ceiling.most)
 
 
 def _voter_roll_findings(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
@@ -223,7 +276,7 @@ def _voter_roll_findings(resource: Resource, rounds: Table, roll: Table) -> Iter
     mode = head_of(resource).get("mode") or EVERYBODY
     if first is None or mode != EVERYBODY or not counts or None in counts:
         return
-    if sum(counts) != first["registered"]:
+    if first["registered"] not in (None, sum(counts)):
         place = Place(resource.path, groups[0][1], names["count"])
         message_args = {"sum": sum(counts), "registered": first["registered"], "round": first["round"]}
         yield Finding.of("ballots-roll", place, **message_args)

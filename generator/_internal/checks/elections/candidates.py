@@ -14,11 +14,12 @@ from generator._internal.checks.check_context import CheckContext, Rows, cited
 from generator._internal.checks.elections.ballots import (
     Ballots,
     Race,
-    Row,
     VoteCheck,
     by_role,
     head_of,
+    races_of,
     role_names,
+    seat_findings,
 )
 from generator._internal.checks.elections.election_articles import (
     ARTICLES,
@@ -65,6 +66,8 @@ class Contest(VoteCheck):
     committee: Part = ""
     without: Texts = ()
     relative: Text = ""
+    # The posts that have one seat, whether or not the record says so.
+    single: Texts = ()
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield warnings where the record does not show that candidates and winners are lawful."""
@@ -74,9 +77,11 @@ class Contest(VoteCheck):
             return
         day = rounds[0][0]["date"]
         results = by_role(resource.parts[self.results])
-        races: dict[Race, list[tuple[Row, int]]] = {}
-        for row, line in results:
-            races.setdefault((row["round"], row["post"]), []).append((row, line))
+        races = races_of(resource.parts[self.results])
+        ballots = resource.item.check(Ballots)
+        single = [(row, line) for row, line in results if row["post"] in self.single]
+        if ballots and single and resource.parts[self.seats].is_left_out:
+            yield from seat_findings(resource, ballots, single, 1)
         yield from _too_few_candidates(resource, self, context, (results, day))
         for race, entries in races.items():
             names = [row["round"] for row, _line in rounds]
@@ -106,7 +111,7 @@ def _too_few_candidates(
     nominated = [row for row, _line in first_round if row.get("nominated") != ADDED_BY_VOTERS]
     seats = sum(
         row["seats"] for row, _line in by_role(resource.parts[check.seats]) if row["round"] == check.first
-    )
+    ) or head.get("seats")
     if not nominated or not seats or len(nominated) > seats:
         return
     for article in in_force(context, "candidates", resource, day):

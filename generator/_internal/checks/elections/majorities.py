@@ -10,7 +10,16 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from generator._internal.checks.check_context import CheckContext, Rows, cited
-from generator._internal.checks.elections.ballots import Ballots, Row, VoteCheck, by_role, head_of, role_names
+from generator._internal.checks.elections.ballots import (
+    MEETING_COUNTS,
+    ROUND_COUNTS,
+    Ballots,
+    Row,
+    VoteCheck,
+    by_role,
+    head_of,
+    role_names,
+)
 from generator._internal.checks.elections.members import asked_number
 from generator._internal.checks.elections.quorum import BODIES, MODES, Body, mode_of, reaches, share_words
 from generator._internal.checks.options import Column, Part, Text, column_with_role
@@ -38,6 +47,7 @@ class Majority(VoteCheck):
         "results": ("round", "votes", "outcome"),
         "votes": ("body", "date", "members", "present", "yes", "no", "abstained"),
     }
+    optional_roles = (*ROUND_COUNTS, *MEETING_COUNTS)
 
     rounds: Part = ""
     seats: Part = ""
@@ -78,11 +88,12 @@ def _turnout(resource: Resource, check: Majority, context: CheckContext) -> Iter
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     rounds = resource.parts[check.rounds]
     for row, line in by_role(rounds):
-        if mode is None or row["round"] != check.first:
+        if mode is None or row["round"] != check.first or None in (row["voted"], row["registered"]):
             continue
         for article in context.statutes.in_force(mode.turnout, row["date"]):
             if not reaches(article, row["voted"], row["registered"]):
-                place = Place(resource.path, line, role_names(rounds)["voted"])
+                name = role_names(rounds)["voted"]
+                place = Place(resource.path, rounds.cell_lines.get(name, line), name)
                 message_args = {key: row[key] for key in ("round", "voted", "registered")}
                 basis = cited(article.citation)
                 yield Finding.of(
@@ -104,7 +115,7 @@ def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iter
         else:
             keys, whole, template = mode.again, count["returned"], _("收回选票 {whole} 张的{share}")
         for article in context.statutes.in_force(keys, count["date"]):
-            if not reaches(article, row["votes"], whole):
+            if whole is not None and not reaches(article, row["votes"], whole):
                 place = Place(resource.path, line, role_names(results)["votes"])
                 message_args = {"votes": row["votes"], "basis": cited(article.citation)}
                 rule = template.format(whole=whole, share=share_words(article))
@@ -115,12 +126,15 @@ def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Ite
     votes = resource.parts[check.votes]
     names = role_names(votes)
     for row, line in by_role(votes):
-        if row["present"] > row["members"]:
+        if None not in (row["present"], row["members"]) and row["present"] > row["members"]:
             place = Place(resource.path, line, names["present"])
             yield Finding.of("votes-exceed", place, present=row["present"], members=row["members"])
-        votes_cast = row["yes"] + row["no"] + row["abstained"]
-        if votes_cast != row["present"]:
-            place = Place(resource.path, line, names["yes"])
+        answers = [row["yes"], row["no"], row["abstained"]]
+        votes_cast, place = sum(filter(None, answers)), Place(resource.path, line, names["yes"])
+        if row["present"] is None:
+            if row["members"] is not None and votes_cast > row["members"]:
+                yield Finding.of("votes-exceed", place, present=votes_cast, members=row["members"])
+        elif votes_cast > row["present"] or (None not in answers and votes_cast != row["present"]):
             yield Finding.of("votes-split", place, sum=votes_cast, present=row["present"])
         body = BODIES[row["body"]]
         yield from _attendance(resource, check, context, (votes, row, line))
@@ -134,6 +148,8 @@ def _attendance(
 ) -> Iterator[Finding]:
     votes, row, line = vote
     body = BODIES[row["body"]]
+    if None in (row["present"], row["members"]):
+        return
     is_by_household = bool(body.households) and row.get("by") == check.households
     for article in context.statutes.in_force(
         body.households if is_by_household else body.attend, row["date"]
@@ -152,7 +168,7 @@ def _agreement(
     names = role_names(votes)
     base = "members" if body.of_all else "present"
     for article in context.statutes.in_force(body.agree, row["date"]):
-        if not reaches(article, row["yes"], row[base]):
+        if None not in (row["yes"], row[base]) and not reaches(article, row["yes"], row[base]):
             place = Place(resource.path, line, names["yes"])
             whole = _("全体成员") if body.of_all else _("到会人员")
             message_args = {"of_name": names[base], "of": row[base], "yes": row["yes"], "whole": whole}
@@ -166,6 +182,8 @@ def _size(
     resource: Resource, body: Body, context: CheckContext, vote: tuple[Table, Row, int]
 ) -> Iterator[Finding]:
     votes, row, line = vote
+    if row["members"] is None:
+        return
     place = Place(resource.path, line, role_names(votes)["members"])
     for article in context.statutes.in_force(body.size, row["date"]):
         size, least, most = row["members"], article.number("least"), article.number("most")

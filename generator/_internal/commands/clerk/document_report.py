@@ -84,9 +84,10 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         counts = {
             disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)
         }
-        yield "  " + _(
-            "原文 {count} 段：收 {taken}，标题、落款等 {understood}，不收 {left_out}，没有着落 {open}"
-        ).format(count=len(document.lines), **counts)
+        if document.lines:
+            yield "  " + _(
+                "原文 {count} 段：收 {taken}，标题、落款等 {understood}，不收 {left_out}，没有着落 {open}"
+            ).format(count=len(document.lines), **counts)
         for line in document.lines:
             if line.disposition == LEFT_OUT:
                 what = "" if line.is_text else line.text

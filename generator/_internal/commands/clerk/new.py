@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 import click
@@ -15,20 +16,28 @@ from generator._internal.commands.arguments import (
 from generator._internal.commands.common_options import root_option
 from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
+from generator._internal.diff.running_numbers import has_running_number
+from generator._internal.formats.cells.normalise_label import without_brackets
+from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _
-from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.programs.server_user import require_owner
-from generator._internal.records.find_files import walk_county
+from generator._internal.records.find_files import list_files, walk_county
+from generator._internal.records.full_form import names_by_key
+from generator._internal.records.source_file import SourceFile
 from generator._internal.system.atomic_write import write_atomic
+
+_LEDGER_ROLES = ("date", "lead", "income", "expense")
 
 
 @click.command()
 @click.argument("village")
 @click.argument("item")
 @click.argument("period")
+@click.option("--full", is_flag=True, help=N_("写出全部的列和项，不只是常用的"))
 @root_option
-def new(village: str, item: str, period: str, root: Path) -> None:
+def new(village: str, item: str, period: str, root: Path, full: bool = False) -> None:
     """Write a table's header, or a document's outline, at the record's path."""
     require_owner(root)
     config = load_config(root)
@@ -44,7 +53,8 @@ def new(village: str, item: str, period: str, root: Path) -> None:
     path = base / found_village.folder / version.name / f"{period}.{'yaml' if version.is_document else 'csv'}"
     if path.exists():
         raise click.UsageError(_("{path} 已经存在").format(path=path))
-    write_atomic(path, blank_form(version).encode())
+    form = blank_form(version) if full else short_form(version, list_files(found_village, config).files)
+    write_atomic(path, form.encode())
     click.echo(_("已新建 {path}，填好后运行 cunwu check").format(path=path))
 
 
@@ -52,13 +62,65 @@ def blank_form(item: DisclosureItem) -> str:
     """Return the header of a table, or the outline of a document with examples as comments."""
     if not item.is_document:
         return format_csv([[field.name for field in item.schema.columns_of(())]])
-    lines = [_("# {title}：{question}").format(title=item.title, question=item.question)]
-    lines += [f'{field.name}: ""{_comment(field)}' for field in item.schema.fields]
-    for name, part_schema in item.parts.items():
-        lines += [f"{name}:"]
-        for position, field in enumerate(part_schema.fields):
-            lines.append(f'  {"-" if position == 0 else " "} {field.name}: ""{_comment(field)}')
+    lines = [_title(item), *map(_blank, item.schema.fields)]
+    for name, schema in item.parts.items():
+        lines += _blank_list(name, schema.fields)
     return "\n".join(lines) + "\n"
+
+
+def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
+    """Return a blank form of what only its author knows; ``files`` are the village's, oldest first."""
+    schema = item.schema
+    if item.is_document:
+        return "\n".join(_short_outline(item)) + "\n" if schema.short.ask else blank_form(item)
+    counted = schema.primary_key if has_running_number(schema, item) else ()
+    fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
+    if not item.is_ledger:
+        return format_csv([[field.name for field in fields]])
+    least = [field.name for field in fields if field.role in _LEDGER_ROLES]
+    ledgers = [file for file in files if file.item == item.name and file.suffix.lower() == "csv"]
+    latest = _heading(ledgers[-1], schema) if ledgers else []
+    return format_csv([latest if len(latest) > len(least) else least])
+
+
+def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
+    """Return the headings of a table as its clerk wrote them, without that of attached receipts."""
+    content = file.read()
+    try:
+        rows = read_text_grid(content, "")[1].rows if isinstance(content, bytes) else ()
+    except TextProblem:
+        return []
+    known = {
+        key for key, name in names_by_key(schema).items() if schema.field_named(name) in schema.filled_in
+    }
+    headings = (
+        [cell.text.strip() for cell in row if without_brackets(cell.text)[0] in known] for row in rows
+    )
+    return max(headings, key=len, default=[])
+
+
+def _short_outline(item: DisclosureItem) -> Iterator[str]:
+    yield _title(item)
+    for name, schema in {"": item.schema, **item.parts}.items():
+        fields = list(map(schema.field_named, schema.short.ask))
+        if not name or schema.short.in_head:
+            yield from map(_blank, fields)
+        elif schema.short.ask == (schema.name_of("text"),):
+            yield from (f"{name}:", f'  - ""{_comment(fields[0])}')
+        elif fields:
+            yield from _blank_list(name, fields)
+
+
+def _title(item: DisclosureItem) -> str:
+    return _("# {title}：{question}").format(title=item.title, question=item.question)
+
+
+def _blank_list(name: str, fields: Sequence[Field]) -> list[str]:
+    return [f"{name}:", f"  - {_blank(fields[0])}", *(f"    {_blank(field)}" for field in fields[1:])]
+
+
+def _blank(field: Field) -> str:
+    return f'{field.name}: ""{_comment(field)}'
 
 
 def _comment(field: Field) -> str:

@@ -21,6 +21,7 @@ from generator._internal.config.catalogue.forbidden_columns import (
 from generator._internal.config.catalogue.guides import load_guides
 from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
+from generator._internal.config.catalogue.short_forms import load_short_form, require_short_names
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -202,6 +203,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         disclosure.fail(_("早于 valid_from"), "valid_to")
     refuse_personal_columns(item)
     refuse_optional(item, section)
+    require_short_names(item, section)
     item = replace(item, answers=load_answers(disclosure, item), in_force=load_in_force(disclosure, item))
     names.close()
     disclosure.close()
@@ -258,10 +260,11 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
         if key not in names:
             section.fail(_("没有「{key}」这一列").format(key=key), "primaryKey")
     require_optional(section, fields, primary_key)
+    short = load_short_form(section.section("short"))
     if title:
         title = section.text("title", title)
         section.close()
-    return TableSchema(fields, primary_key, title)
+    return TableSchema(fields, primary_key, title, short)
 
 
 def _field(section: Section, privacy: Mapping[str, str]) -> Field:

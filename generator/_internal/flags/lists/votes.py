@@ -53,6 +53,12 @@ class VotesOutOfSight(RedFlag):
         reason = _("没有写流动票箱或委托投票的人数，写了的投票方式加起来却比参加投票的少得多。")
         short = [row for row in books.rows("election", "投票") if self._leaves_room(row)]
         yield from self.unproved(books, reason, [(row, None) for row in short])
+        uncounted = [
+            (row, None)
+            for row in books.rows("election", "投票")
+            if row.number("参加投票") is None and (row.number("流动票箱") or row.number("委托投票"))
+        ]
+        yield from self.unproved(books, _("没有写参加投票的人数，算不出比例。"), uncounted)
         for stem, rounds in elections.items():
             message = "".join(said for _row, said in rounds) + _("这只是很弱的线索，不能说明选举有问题。")
             rows = list(dict.fromkeys(row for row, _said in rounds))

@@ -37,6 +37,8 @@ _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
     r"[多余]?(?:[万亿]元?|[元圆块角])|[¥￥][0-9,.]+|[0-9]+\.[0-9]{2}(?![0-9.])"
 )
+# Other measure words that count the same things as a unit.
+COUNTERS = {"人": ("名", "位", "票"), "张": ("票", "份"), "票": ("张",)}
 
 
 def measure_in(text: str) -> str:

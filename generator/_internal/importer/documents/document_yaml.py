@@ -13,6 +13,8 @@ from dataclasses import dataclass
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.full_form import full_form
 from generator._internal.system.lazy_regex import lazy_regex
 
 _PLAIN_KEY = lazy_regex(r"\w{1,100}")
@@ -109,10 +111,10 @@ def tidy_text(text: str) -> str:
 
 def fields_of(item: DisclosureItem, content: bytes) -> dict[str, str]:
     """Return the fields of a document that exists; {} for one that cannot be read."""
-    try:
-        record = read_yaml(content.decode("utf-8-sig")).value
-    except UnicodeDecodeError:
+    text = decode_csv(content, "")
+    if not isinstance(text, str):
         return {}
+    record = full_form(read_yaml(text), item.schema, item.parts).value
     return dict(_fields(item, record)) if isinstance(record, dict) else {}
 
 

@@ -26,7 +26,10 @@ from generator._internal.importer.documents.fields.document_period import (
     is_interim,
     with_closing_day,
 )
-from generator._internal.importer.documents.fields.recognise_document import recognise_document
+from generator._internal.importer.documents.fields.recognise_document import (
+    RecognisedDocument,
+    recognise_document,
+)
 from generator._internal.importer.documents.identify_document import (
     identify_document,
     is_document_text,
@@ -35,7 +38,8 @@ from generator._internal.importer.documents.identify_document import (
     statement_sheets,
     title_texts,
 )
-from generator._internal.importer.documents.reading.text_source import SourceError, read_source
+from generator._internal.importer.documents.reading.text_source import Paragraph, SourceError, read_source
+from generator._internal.importer.documents.reading.yaml_record import is_yaml, read_record
 from generator._internal.importer.import_results import ImportedDocument, ImportedTable, ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.identity.own_words import OwnWords
@@ -88,8 +92,8 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
     others: list[tuple[str, bytes | Finding]] = []
     for name, content in sources:
         file = printable(name)
-        if isinstance(content, bytes) and is_document_text(
-            file, content, run.county_index, run.options.asked.item
+        if isinstance(content, bytes) and (
+            is_yaml(file) or is_document_text(file, content, run.county_index, run.options.asked.item)
         ):
             texts.append((file, content, ""))
         else:
@@ -143,6 +147,15 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     requested, index = run.options.files.get(file, run.options.asked), run.county_index
     name, named = identify_document(file, blocks, index)
     name = item_for_period(requested.item or name, requested.period or period_named(file, blocks), index)
+    record = None
+    if is_yaml(file):
+        items = [index.items[name][-1]] if requested.item else run.config.catalogue.latest()
+        record = read_record(file, content, items, name)
+        if record is None:
+            return refusal("document-item-unknown")
+        if any(finding.is_error for finding in record.findings):
+            return list(map(CellFinding, record.findings))
+        name, blocks = record.item.name, (Paragraph(record.title),)
     village = requested.village or named
     if not name:
         return refusal("document-item-unknown")
@@ -154,7 +167,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     titled = identify_document(file, blocks[:1], index)[1]
     if titled is not None and titled != village and titled.kind in ("village", "community"):
         return refusal("sheet-village-conflict", one=village.name, other=titled.name)
-    recognised = recognise_document(item, blocks)
+    recognised = RecognisedDocument(record.fields, ()) if record else recognise_document(item, blocks)
     if requested.period and recognised.period and requested.period.end != recognised.period.end:
         return refusal("sheet-period-conflict", one=requested.period.title, other=recognised.period.title)
     overrides = dict(run.options.confirmed.constants)
@@ -196,6 +209,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     table.file, table.draft = file, replace(table.draft, sheet=sheet)
     table.findings = list(map(_with_cli_field_name, table.findings))
     table.findings = list(_with_absent_lists(item, fields, table.findings))
+    table.findings += map(CellFinding, record.findings if record else ())
     table.findings += _choice_findings(file, recognised.lines, run.choices)
     table.findings += [
         CellFinding(Finding.of("document-inferred", Place(file), what=note))

@@ -131,9 +131,9 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         example="election/2026-02-08.yaml 第 11 行「得票」 | valid=490 | votes=491",
     ),
     "ballots-ceiling": Wording(
-        N_("{post}各候选人共得 {votes} 票，多于有效票 {valid} × 应选 {seats} 人"),
+        N_("{post}各候选人共得 {votes} 票，多于{whole} {valid} × 应选 {seats} 人"),
         N_("请核对得票和应选人数"),
-        example="election/2026-02-08.yaml 第 11 行「得票」 | post=主任 | seats=1 | valid=490 | votes=491",
+        example="election/2026-02-08.yaml 第 11 行「得票」 | post=主任 | seats=1 | valid=490 | votes=491 | whole=有效票",
     ),
     "ballots-seats": Wording(
         N_("{post}应选 {seats} 人，表上当选 {elected} 人"),

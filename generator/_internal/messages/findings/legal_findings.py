@@ -100,7 +100,7 @@ STATUTES: dict[str, Wording] = {
         N_("记录未显示经过了哪些步骤（{stages}）"),
         N_("请补上每一步的日期；没有做的，请如实说明"),
         "warning",
-        example="village_rules/2026.yaml | stages=征集民意、拟定草案、提请审核、审议表决、备案公布",
+        example="election_openness/2026-02-08.yaml | stages=选举日、选举委员会名单、选民名单、职数和资格条件、提名办法、候选人名单、投票时间地点和方式、工作人员名单、选举结果",
     ),
     "stage-order": Wording(
         N_("「{stage}」（{date}）早于前一步「{previous}」（{previous_date}）"),

@@ -402,7 +402,7 @@ RECORDS: dict[str, Wording] = {
     "key-unknown": Wording(
         N_("不认识「{key}」"),
         N_("请检查是否写错；可以写的有：{known}"),
-        example="election/2026-02-08.yaml 第 8 行「名额」 | key=名额 | known=轮次、职务、应选",
+        example="election/2026-02-08.yaml 第 8 行「席位」 | key=席位 | known=轮次、职务、应选",
     ),
     "value-shape": Wording(
         N_("这里应当只写一个值"),

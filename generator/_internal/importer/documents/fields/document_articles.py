@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
+from generator._internal.formats.cells.article_numbers import NUMBER, STYLES
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.importer.documents.document_yaml import field_name
 from generator._internal.importer.documents.fields.document_account import UNDERSTOOD
@@ -14,15 +15,7 @@ from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
 
-_NUMBER = "[0-9０-９〇零一二三四五六七八九十百]{1,5}"
-# Numbering styles of articles. The first style that matches any line is used for the whole text.
-_STYLES = (
-    re.compile(rf"第\s*({_NUMBER})\s*条[\s　:：、.．]*(.*)", re.DOTALL),
-    re.compile(r"([一二三四五六七八九十]{1,3})\s*[、.．]\s*(.*)", re.DOTALL),
-    re.compile(r"([0-9]{1,3})\s*[、.．)）](?![0-9])\s*(.*)", re.DOTALL),
-    re.compile(rf"[(（]({_NUMBER})[)）]\s*(.*)", re.DOTALL),
-)
-_CHAPTER = lazy_regex(rf"第\s*{_NUMBER}\s*[章节][^，。；]{{0,20}}")
+_CHAPTER = lazy_regex(rf"第\s*{NUMBER}\s*[章节][^，。；]{{0,20}}")
 _HEADED = lazy_regex(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[：:\s])\s*(\S.*)", re.DOTALL)
 _HEADING_LENGTH = 15
 _HALF_DAY = lazy_regex("[自于在从]?[0-9年月日]+$")
@@ -44,7 +37,7 @@ _QUESTIONABLE = (
 
 def is_article(text: str) -> bool:
     """Return whether a line begins with a number, as an article does."""
-    return any(style.match(text) for style in _STYLES) or bool(_CHAPTER.fullmatch(text))
+    return any(style.match(text) for style in STYLES) or bool(_CHAPTER.fullmatch(text))
 
 
 def take_articles(reading: DocumentReading) -> None:
@@ -84,7 +77,7 @@ def _with_printed_numbers(
     printed = {
         index: _parse_integer(match[1])
         for index, line in lines
-        for style in _STYLES
+        for style in STYLES
         if index in starts and (match := style.match(line.text))
     }
     if len(printed) < len(starts) or any(before >= after for before, after in pairwise(printed.values())):
@@ -95,13 +88,13 @@ def _with_printed_numbers(
 def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]]:
     """Return number and first words of each article, by block index."""
     lines = [(position, line) for position, line in lines if not line.cells]
-    style = next((s for s in _STYLES if any(s.fullmatch(line.text) for _index, line in lines)), None)
+    style = next((s for s in STYLES if any(s.fullmatch(line.text) for _index, line in lines)), None)
     listed = [(position, line) for position, line in lines if line.is_numbered and line.label != "·"]
     top = min((line.level for _index, line in listed), default=0)
     listed = [(position, line) for position, line in listed if line.level == top]
     matches = [(position, m) for position, line in lines if style and (m := style.fullmatch(line.text))]
     starts: dict[int, tuple[int, str]] = {}
-    if style is _STYLES[0]:
+    if style is STYLES[0]:
         # Articles cite each other by these numbers, so they are never counted anew.
         last = 0
         for position, match in matches:

@@ -159,9 +159,10 @@ def _take_enum_values(reading: DocumentReading) -> None:
     for column in reading.item.schema.fields:
         words = [str(word) for word in column.constraints.get("enum", ()) if len(str(word)) > 1]
         named = [word for word in words if word in title]
-        if not named and column.role == "kind" and reading.item.layout == "election":
+        is_kind = column.role == "kind" and reading.item.layout == "election"
+        if not named and is_kind:
             named = [word for word in words if word in full_text]
-        if column.is_required and len(named) == 1:
+        if (column.is_required or is_kind) and len(named) == 1:
             reading.fields.setdefault(column.name, named[0])
 
 

@@ -63,8 +63,9 @@ def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
         notes = (
             *(_by_election(resource) if is_first else ()),
             *_votes_needed(resource, law, count, is_first=is_first),
-            _turnout(resource, law, count, is_first=is_first),
-            *_next_step(races, later),
+            *filter(None, [_turnout(resource, law, count, is_first=is_first)]),
+            *(_next_step(races, later) if seats or not races else ()),
+            *(_seats_in_all(resource, results, check.elected) if races and not seats and not later else ()),
         )
         result_lines = tuple(race.result for race in races)
         charts = tuple(race.chart for race in races if race.chart is not None)
@@ -116,6 +117,8 @@ def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bo
     """Return who could vote, how many did, and whether that is enough where the law says how many."""
     word = head_of(resource).get("mode") or EVERYBODY
     how, who = map(_, _VOTERS.get(word, _VOTERS[EVERYBODY]))
+    if None in (count["registered"], count["voted"]):
+        return _stated(count, {"registered": _("登记选民 {count} 人"), "voted": _("参加投票 {count} 人")})
     text = _("{how}：{who} {registered} 人，参加投票 {voted} 人").format(how=how, who=who, **count)
     if count["registered"]:
         text += _("，占 {percent}%").format(percent=_percent(count["voted"], count["registered"]))
@@ -125,8 +128,31 @@ def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bo
             text += _share_verdict(article, count["voted"], count["registered"])
     if count.get("proxies"):
         text += _("。其中委托投票 {proxies} 人").format(proxies=count["proxies"])
+    if None in (count["returned"], count["valid"], count["invalid"]):
+        return _("{text}。").format(text=text) + _stated(count, {})
     ballots = _("。收回选票 {returned} 张，有效票 {valid} 张，废票 {invalid} 张。")
     return text + ballots.format(**count)
+
+
+def _stated(count: Row, voters: Mapping[str, str]) -> str:
+    """Return a sentence of those counts of ``voters`` and ballots that a round states, or ""."""
+    ballots = {
+        "returned": _("收回选票 {count} 张"),
+        "valid": _("有效票 {count} 张"),
+        "invalid": _("废票 {count} 张"),
+    }
+    said = [
+        text.format(count=count[role])
+        for role, text in {**voters, **ballots}.items()
+        if count[role] is not None
+    ]
+    return _("{text}。").format(text=_("，").join(said)) if said else ""
+
+
+def _seats_in_all(resource: Resource, results: Sequence[Row], elected: str) -> Iterator[str]:
+    if seats := head_of(resource).get("seats"):
+        winners = sum(row["outcome"] == elected for row in results)
+        yield _("一共应选 {seats} 人，当选 {winners} 人。").format(seats=seats, winners=winners)
 
 
 def _percent(number: int, total: int) -> str:
@@ -148,6 +174,8 @@ def _votes_needed(resource: Resource, statutes: Statutes, count: Row, *, is_firs
     if mode is None:
         return
     keys, total = (mode.elected, count["voted"]) if is_first else (mode.again, count["returned"])
+    if total is None:
+        return
     text = _("当选至少要 {least} 票（参加投票 {whole} 人，要{share}）。")
     if not is_first:
         text = _("当选至少要 {least} 票（收回选票 {whole} 张，要{share}）。")

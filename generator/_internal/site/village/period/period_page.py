@@ -61,6 +61,7 @@ from generator._internal.site.village.period.sign_off_lines import (
     sign_off_lines,
 )
 from generator._internal.site.village.period.table_warnings import notes_of
+from generator._internal.site.village.period.unchecked_counts import unchecked_counts
 from generator._internal.site.village.thing_links import things_named
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import MonthBill, month_bill
@@ -165,6 +166,7 @@ class PeriodView:
     reconciled_note: str = ""
     later_notices: tuple[ListLink, ...] = ()
     later_meetings: tuple[ListLink, ...] = ()
+    unchecked: str = ""
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -257,6 +259,7 @@ def period_view(
         things=things_named(village_data, resource),
         later_notices=_later_links(village_data, resource, NOTICE),
         later_meetings=_later_links(village_data, resource, MEETING),
+        unchecked=unchecked_counts(resource) if has_public_table else "",
         bill=bill,
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
@@ -412,7 +415,8 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         elif table.schema.name_of("stage") is not None:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))
         else:
-            hidden = unfilled_columns(table) if resource.item.has_check(Ballots) else ()
+            is_sparse = resource.item.has_check(Ballots) or unchecked_counts(resource)
+            hidden = unfilled_columns(table) if is_sparse else ()
             yield DocumentBlock(
                 title, rows_html(table, layout_of(table.schema, hidden, folded=len(table) > MAX_UNFOLDED))
             )

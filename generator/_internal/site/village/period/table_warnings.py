@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.checks.calendar.dates import Stages
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.legal_findings import STATUTES
@@ -14,11 +15,19 @@ def public_warnings(resource: Resource) -> list[Finding]:
 
     Warnings that concern only the clerk (a missing list commitment, a format) are left out.
     """
-    return [
+    warnings = [
         finding
         for finding in resource.findings
         if not finding.is_error and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
     ]
+    stages = resource.item.check(Stages)
+    if stages and not resource.is_held_back and resource.parts[stages.part].is_left_out:
+        # Readers are told, though the clerk is not reminded. The log digests the order: votes come first.
+        votes = {
+            line for part in resource.parts.values() if part.schema.name_of("yes") for line in part.lines
+        }
+        warnings.insert(sum(one.place.line in votes for one in warnings), stages.all_missing(resource))
+    return warnings
 
 
 def notes_of(resource: Resource) -> tuple[str, ...]:

@@ -1,0 +1,47 @@
+"""Loads the ``short`` sections of a document's schema."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+
+from generator._internal.config.config_reader import Section
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem, ShortForm
+
+
+def load_short_form(section: Section) -> ShortForm:
+    """Return the short form of a head or a list."""
+    if not section.names():
+        return ShortForm()
+    keys, defaults, from_head = map(section.section, ("keys", "defaults", "from_head"))
+    spellings = section.section("spellings").entries()
+    form = ShortForm(
+        ask=section.texts("ask"),
+        keys={name: keys.texts(name) for name in keys.names()},
+        spellings={(name, word): words.text(word) for name, words in spellings for word in words.names()},
+        defaults={name: defaults.text(name) for name in defaults.names()},
+        in_head=section.flag("in_head"),
+        from_head={name: from_head.text(name) for name in from_head.names()},
+        implied_by=section.text("implied_by", ""),
+        is_optional=section.flag("optional"),
+    )
+    section.close()
+    return form
+
+
+def require_short_names(item: DisclosureItem, section: Section) -> None:
+    """Raise SetupError where a short form names a field or list that the item lacks."""
+
+    def require(names: Iterable[str], known: Container[str], part: str) -> None:
+        for name in names:
+            if name and name not in known:
+                owner = section.section("parts").section(part) if part else section
+                owner.fail(_("没有「{key}」这一列").format(key=name), "short")
+
+    for part, schema in {"": item.schema, **item.parts}.items():
+        form, own = schema.short, [field.name for field in schema.fields]
+        respelt = (name for name, _word in form.spellings)
+        require((*form.ask, *form.defaults, *form.from_head, *respelt), own, part)
+        require(form.keys, own if part else [*own, *item.parts], part)
+        require(form.from_head.values(), [field.name for field in item.schema.fields], part)
+        require([form.implied_by], item.parts, part)

@@ -1,0 +1,43 @@
+"""Reads the numbers with which articles begin: 第一条, 一、, 1. or （一）."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.system.lazy_regex import lazy_regex
+
+NUMBER = "[0-9０-９〇零一二三四五六七八九十百]{1,5}"
+# Each matches the number and the rest; the surest comes first.
+STYLES = (
+    lazy_regex(rf"(?s)第\s*({NUMBER})\s*条[\s　:：、.．]*(.*)"),
+    lazy_regex(r"(?s)([一二三四五六七八九十]{1,3})\s*[、.．]\s*(.*)"),
+    lazy_regex(r"(?s)([0-9]{1,3})\s*[、.．)）](?![0-9])\s*(.*)"),
+    lazy_regex(rf"(?s)[(（]({NUMBER})[)）]\s*(.*)"),
+)
+_SET_APART = lazy_regex(rf"(?s)第\s*({NUMBER})\s*条[\s:：]+(.*)")
+_ALONE = lazy_regex(rf"第?\s*({NUMBER})\s*条?")
+
+
+def article_number(text: str) -> str:
+    """Return 12 for 第十二条, 十二 or 12; "" for a text that is no such number."""
+    match = _ALONE.fullmatch(text)
+    if match is None:
+        return ""
+    number = match[1] if match[1].isdecimal() else read_sum(f"{match[1]}元")
+    return "" if number is None else str(int(number))
+
+
+def split_numbers(texts: Sequence[str]) -> list[tuple[str, str]]:
+    """Return the number ("" without one) and the rest of each article.
+
+    一、二组 and 第一条路 begin sentences too, so a style counts only if all of several articles have it.
+    """
+    shared = (style for style in STYLES if len(texts) > 1 and all(map(style.match, texts)))
+    style = next(shared, _SET_APART)
+    articles = []
+    for text in texts:
+        match = style.match(text)
+        number = article_number(match[1]) if match else ""
+        articles.append((number, match[2] if match and number else text))
+    return articles

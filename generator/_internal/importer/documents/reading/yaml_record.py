@@ -1,0 +1,46 @@
+"""Reads a YAML file that is a record already, so that its keys are never taken for prose."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from generator._internal.importer.documents.document_yaml import fields_of
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
+from generator._internal.records.document_file import read_document
+from generator._internal.records.table_reader import TableReader
+
+
+class YamlRecord(NamedTuple):
+    """A file read as a record of ``item``: its form fields, and what could not be read."""
+
+    item: DisclosureItem
+    fields: dict[str, str]
+    findings: list[Finding]
+
+    @property
+    def title(self) -> str:
+        """Return what the record calls itself, or ""."""
+        return self.fields.get(self.item.schema.name_of("lead") or "", "")
+
+
+def is_yaml(name: str) -> bool:
+    """Return whether a file is named as YAML."""
+    return name.lower().endswith((".yaml", ".yml"))
+
+
+def read_record(file: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> YamlRecord | None:
+    """Return the file as a record of the item that has most of its fields; ``named`` decides a tie."""
+    read = [(item, fields_of(item, content)) for item in items if item.is_document]
+    most = max((len(fields) for _item, fields in read), default=0)
+    best = [(item, fields) for item, fields in read if len(fields) == most]
+    if len(best) > 1:
+        best = [(item, fields) for item, fields in best if item.name == named]
+    if not best:
+        return None
+    item, fields = best[0]
+    parts = {name: TableReader(schema) for name, schema in item.parts.items()}
+    findings = read_document(content, file, TableReader(item.schema), parts)[2]
+    # --set may yet fill an empty field, and the draft is checked again.
+    return YamlRecord(item, fields, [finding for finding in findings if finding.code != "cell-required"])

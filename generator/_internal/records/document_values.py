@@ -1,0 +1,42 @@
+"""Respells the dates, numbers and choices that a person typed into a document."""
+
+from __future__ import annotations
+
+from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal
+from generator._internal.formats.cells.article_numbers import article_number
+from generator._internal.formats.cells.date_parser import read_stored_day
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.units import COUNTERS
+from generator._internal.model.item import Field, ShortForm
+
+
+def canonical_value(text: str, field: Field, form: ShortForm) -> str:
+    """Return ``text`` as records spell it; unchanged unless it has exactly one reading."""
+    if field.type == "date":
+        try:
+            return read_stored_day(text).isoformat()
+        except ValueError:
+            return text
+    if field.is_numeric:
+        return text if is_plain_decimal(text) else _number(text, field) or text
+    allowed = field.constraints.get("enum")
+    if not allowed or text in allowed:
+        return text
+    word = normalise_label(text)
+    return word if word in allowed else form.spellings.get((field.name, word), text)
+
+
+def _number(text: str, field: Field) -> str:
+    # The parsers of spreadsheet cells are slow to load, and plain numbers do not need them.
+    from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+    from generator._internal.formats.cells.grid import text_cell
+
+    if field.role == "number":
+        return article_number(text)
+    if text.endswith(COUNTERS.get(field.unit, ())):
+        text = text[:-1]
+    # A dash may mean none or unknown, and 42 1 may be two figures.
+    if is_nothing(text) or sum(word[0].isdigit() for word in text.split()) > 1:
+        return ""
+    answer = read_cell(text_cell(text), field, ParseOptions(keeps_plain=True))
+    return answer if isinstance(answer, str) else ""
