@@ -6,12 +6,13 @@ fields:
   - {name: 日期, type: date, example: "2026-09-03", role: date, aliases: [日, 记录日期, 记账时间, 记账日期, 时间, 发生日期, 发生时间, 业务日期, 入账日期, 入账时间, 交易日期, 交易时间, 收支日期, 收支时间, 支付日期, 年月日], constraints: {required: true}}
   - {name: 凭证号, type: string, example: 记-001, role: voucher, aliases: [凭证编号, 字号, 凭证字号, 凭证, 记账凭证号, 凭单号, 凭证号码, 凭证号数, 凭证种类及号数, 凭证种类和号数]}
   - {name: 摘要, type: string, example: 收二组鱼塘承包费, role: lead, aliases: [事由, 开支项目, 用途, 收支事由, 支出事由, 收入事由, 开支事由, 收入项目, 支出项目, 收支项目, 收入来源, 来源, 收入内容, 支出内容, 开支内容, 收支内容, 款项用途, 业务内容, 内容, 项目, 事项, 收支摘要, 业务摘要, 交易摘要, 摘要说明, 项目名称, 经济业务内容, 开支项目及事由, 事由及说明, 事由说明, 收支说明, 款项内容, 交易说明, 用途说明, 支出用途, 收支项目及摘要, 附言, 交易附言], constraints: {required: true, maxLength: 60}}
-  - {name: 主体, type: string, example: 村集体, role: entity, description: 是谁的：村委会的，还是村集体经济组织的, aliases: [核算主体, 核算单位], constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
-  - {name: 账户, type: string, example: 银行, role: account, aliases: [资金账户, 账户类型, 结算方式, 支付方式, 付款方式, 收付方式], constraints: {required: true, enum: [现金, 银行]}}
+  - {name: 主体, type: string, example: 村集体, role: entity, default: 集体, description: 是谁的：村委会的，还是村集体经济组织的, aliases: [核算主体, 核算单位], constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
+  - {name: 账户, type: string, example: 银行, role: account, default: 未分账户, aliases: [资金账户, 账户类型, 结算方式, 支付方式, 付款方式, 收付方式], constraints: {required: true, enum: [现金, 银行]}}
   - name: 类别
     type: string
     example: 发包收入
     role: category
+    default: 未分类
     aliases: [收支类别, 分类, 费用类别, 收支分类]
     constraints:
       required: true

@@ -118,7 +118,7 @@ def test_a_renumbered_statement_shows_its_changed_amount(config: CountyConfig):
 
     table = compared(config, head + before, head + after, "finance_summary/2026Q3.csv")
 
-    assert edits(table) == ([2], [], [(3, "金额", "300", "900")])
+    assert edits(table) == ([2], [], [(3, "金额", "300.00", "900.00")])
 
 
 @pytest.mark.parametrize(("item", "head"), [("contracts", "合同号,标的"), ("special_funds", "编号,资金名称")])
@@ -179,8 +179,8 @@ def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_ar
             del rows[row.line]
         for change in manual.changed:
             rows[change.before.line] |= {cell.column: cell.after for cell in change.cells}
-        made = [(row["日期"], row["摘要"], int(row["支出"])) for row in rows.values()]
-        made += [(row.cells[1], row.cells[3], int(row.cells[4])) for row in manual.added]
+        made = [(row["日期"], row["摘要"], Decimal(row["支出"])) for row in rows.values()]
+        made += [(row.cells[1], row.cells[3], Decimal(row.cells[7])) for row in manual.added]
         assert sorted(made) == sorted(after)
         net = sum((move.net for move in manual.moves), Decimal(0))
         assert net == sum(row[2] for row in after) - sum(row[2] for row in before)

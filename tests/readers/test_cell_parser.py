@@ -13,9 +13,9 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
 from generator._internal.formats.cells.date_parser import day_of_serial, read_day, read_month
 from generator._internal.formats.cells.grid import day_cell, formatted_cell, number_cell, text_cell
+from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.formats.cells.units import stated_factor, unit_of_heading
 from generator._internal.importer.recognise.footers import Footer, read_footer
-from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
 from generator._internal.model.item import Field
 
 

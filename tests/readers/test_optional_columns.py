@@ -47,14 +47,13 @@ def test_any_choice_of_optional_columns_is_a_sound_table(header: str):
     assert codes(f"{header}\n{row}\n") == []
 
 
-def test_a_column_that_is_there_stands_in_its_order_and_is_judged():
-    assert codes("号,金额,旁注\n1,5,甲\n") == [(1, None, "header-order")]
+def test_a_column_that_is_there_is_judged():
     assert codes("号,旁注,旁注,金额\n1,甲,乙,5\n") == [(1, "旁注", "header-duplicate")]
     assert codes("号,金额,页数\n1,5,三\n") == [(2, "页数", "cell-type")]
 
 
-def test_the_other_columns_must_be_there():
-    assert codes("号,旁注\n1,甲\n") == [(1, "金额", "header-missing")]
+def test_a_required_column_must_be_there():
+    assert codes("旁注,金额\n甲,5\n") == [(1, "号", "header-missing")]
 
 
 def test_keys_are_judged_with_and_without_the_column():

@@ -6,13 +6,13 @@ from decimal import Decimal
 
 import pytest
 
+from generator._compat.former_readers import read_saved_again
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.commitment_file import commitment_text, read_commitment, read_salt
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
-from generator._internal.records.resaved_values import read_saved_again
 
 ROOT = "0f" * 32
 SEAL = f'rows: "3"\ntotals:\n  金额: "12.50"\nroot: {ROOT}\n'
@@ -69,13 +69,6 @@ def test_a_seal_that_was_tampered_with_is_reported_and_never_read(was: str, now:
 
     assert isinstance(found, Finding)
     assert found.code == "seal-form"
-
-
-def test_a_seal_in_another_encoding_is_reported_as_such():
-    found = read_commitment(SEAL.encode("gb18030"), "a.sealed.yaml")
-
-    assert isinstance(found, Finding)
-    assert found.code == "file-encoding"
 
 
 @pytest.mark.parametrize(

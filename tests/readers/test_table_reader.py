@@ -12,7 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator._internal.model.item import TableSchema
-from generator._internal.records.csv_file import read_csv
+from generator._internal.records.csv_file import canonical_csv, read_csv
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from generator._internal.records.table_reader import HIDDEN, TableReader
 from tests.support.hypothesis_examples import scaled
@@ -47,13 +47,12 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
                 (5, "金额", "cell-step"),
             ],
         ),
-        ('号,日期,金额\n1,,"1,000.00"\n', [(2, "金额", "cell-type")]),
         ("号,日期,金额\n1,,sNaN\n", [(2, "金额", "cell-number-form")]),
         ("号,日期,金额\n1,,-5\n1,,6\n2,,7\n1,,8\n", [(3, "号", "key-duplicate"), (5, "号", "key-duplicate")]),
         ('号,日期,金额\n"1\n一",,5\n2,,x\n', [(3, "金额", "cell-type")]),
         (
             "号,日期,金额\r\n1,,x\r\n\r\n2,,y\r\n",
-            [(3, None, "row-blank"), (2, "金额", "cell-type"), (4, "金额", "cell-type")],
+            [(2, "金额", "cell-type"), (4, "金额", "cell-type")],
         ),
         ("号,日期,金额\n=1,,\n", [(2, "号", "cell-formula")]),
         ("号,日期,金额\n1,2\n", [(2, None, "row-cells")]),
@@ -62,11 +61,8 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
         ("", [(None, None, "file-empty")]),
         ("\n\n,,\n", [(None, None, "file-empty")]),
         ("号,日期,金额\n", [(1, None, "rows-missing")]),
-        ("日期,号,金额\n,1,\n", [(1, None, "header-order")]),
-        ("号,日期,金额,\n1,,,\n", [(1, None, "header-unknown")]),
-        ("号；日期；金额\n1；；\n", [(1, None, "csv-separator")]),
-        ("\n号,日期,金额\n1,,\n", [(1, None, "header-absent")]),
-        ("收支明细\n号,日期,金额\n", [(1, None, "header-absent")]),
+        ("号,日期,金额,\n1,,,甲\n", [(1, None, "header-unknown")]),
+        ("号；日期；金额\n1；；\n", [(1, None, "header-absent")]),
     ],
 )
 def test_an_error_is_found_at_its_row_and_column(text: str, found: list[tuple[object, ...]]):
@@ -84,10 +80,7 @@ def test_a_key_of_several_columns_repeats_only_as_a_whole():
         field_of("string", {}, name="甲"), field_of("integer", {}, name="乙"), key=("甲", "乙")
     )
 
-    assert read("甲,乙\na,1\na,2\nb,1\na,1\n,\n", schema) == [
-        (6, None, "row-blank"),
-        (5, "甲", "key-duplicate"),
-    ]
+    assert read("甲,乙\na,1\na,2\nb,1\na,1\n,\n", schema) == [(5, "甲", "key-duplicate")]
 
 
 def test_an_empty_key_is_missing_and_not_repeated():
@@ -149,7 +142,7 @@ def test_a_table_without_findings_passes_stock_frictionless(
     csv.writer(buffer).writerows([("号", "日期", "金额"), *rows])
     if not read(buffer.getvalue()):
         path: Path = tmp_path_factory.mktemp("stock") / "a.csv"
-        path.write_text(buffer.getvalue(), encoding="utf-8", newline="")
+        path.write_bytes(canonical_csv(buffer.getvalue().encode(), LEDGER))
         schema = Schema.from_descriptor(table_schema_descriptor(LEDGER))
         report = Resource(path=path.name, basepath=str(path.parent), schema=schema).validate()
         assert report.valid, report.flatten(["type", "note"])

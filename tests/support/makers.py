@@ -52,12 +52,10 @@ def a_link(root: Path) -> list[str]:
 
 
 def other_encodings(root: Path) -> list[str]:
-    """Save a table as old Excel does, a document as old Notepad does, a register as UTF-16, which is read."""
-    table, notice, register = root / LEDGER, root / NOTICE, root / VILLAGE / "publications.csv"
-    table.write_bytes(table.read_text(encoding="utf-8").encode("gbk"))
-    notice.write_bytes(notice.read_text(encoding="utf-8").encode("gbk"))
-    register.write_bytes(register.read_text(encoding="utf-8").encode("utf-16"))
-    return [f"{LEDGER}:1::file-saved-again", f"{NOTICE}:1::file-encoding"]
+    """Add a line in GBK to a table in UTF-8."""
+    table = root / LEDGER
+    table.write_bytes(table.read_bytes() + "006,2026-02-21,,买纸,村集体,现金,办公费,,1.00,,\n".encode("gbk"))
+    return [f"{LEDGER}:7::file-encoding"]
 
 
 def null_bytes(root: Path) -> list[str]:

@@ -28,6 +28,7 @@ from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.full_form import full_form
+from generator._internal.records.csv_file import saved_table
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
@@ -117,7 +118,7 @@ def _schemas(
 
 def _is_of_facts(subject: RecordPath) -> bool:
     is_list = subject.item is not None and subject.item.is_private
-    return is_list or not subject.path.endswith(".csv")
+    return is_list or not subject.path.lower().endswith(".csv")
 
 
 def tables_by_part(
@@ -140,15 +141,24 @@ def tables_by_part(
     except TextProblem as problem:
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
     is_list = subject.item is not None and subject.item.is_private
-    if not subject.path.endswith(".csv"):
+    if not subject.path.lower().endswith(".csv"):
         return {} if is_list else _document(text, subject.item)
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
-    table = parse_text_table(text, near_table)
+    table = respelt_table(content, subject.schema, subject.path)
+    table = parse_text_table(text, near_table) if table is None else table
     if isinstance(table, CompareProblem):
         return table
     if is_list:
         return {"": _facts_table(_list_facts(len(table), _sums(table, subject.schema)))}
     return {"": table}
+
+
+def respelt_table(content: bytes, schema: TableSchema, path: str) -> TextTable | CompareProblem | None:
+    """Return a file's canonical cells on its own lines; None if it is to be compared as it is written."""
+    saved = saved_table(content, schema, path) if schema.fields else None
+    if saved is None or saved.is_canonical:
+        return None
+    return TextTable(tuple(saved.columns), list(zip(*saved.columns.values(), strict=True)), saved.lines)
 
 
 def _fact_columns() -> tuple[str, str]:

@@ -14,7 +14,7 @@ from generator._internal.git.git_log import list_commits
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.model.publication_log import LogEntry, days_of, state_after
 
-_SUFFIXES = (".csv", ".yaml")
+_SUFFIXES = (".csv", ".yaml", ".yml")
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ def state_at_commit(
     blob_ids: dict[str, str] = {}
     for entry in output.split("\0"):
         head, _tab, path = entry.partition("\t")
-        if path.endswith(_SUFFIXES) and not head.startswith("120000"):
+        if path.lower().endswith(_SUFFIXES) and not head.startswith("120000"):
             blob_ids[f"{display_path}/{path}"] = head.split()[2]
     return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
 
@@ -50,7 +50,7 @@ def state_of_folder(content: Path, display_path: str, title: str) -> Snapshot:
         folders[:] = sorted(name for name in folders if not name.startswith("."))
         for name in sorted(names):
             path = Path(folder, name)
-            if name.endswith(_SUFFIXES) and not name.startswith(".") and not path.is_symlink():
+            if name.lower().endswith(_SUFFIXES) and not name.startswith(".") and not path.is_symlink():
                 files[f"{display_path}/{path.relative_to(content).as_posix()}"] = path
 
     def read(path: str) -> bytes | None:
@@ -133,7 +133,7 @@ def as_published(
         versions = list(blobs.get(path, ()))
         if path in snapshot.content_ids and len(versions) < 2:
             blob_ids[path] = snapshot.content_ids[path]
-        elif path.endswith((".csv", ".yaml")):
+        elif path.lower().endswith(_SUFFIXES):
             blob_ids[path] = next(
                 (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
             )

@@ -37,7 +37,7 @@ class Field:
     ``descriptor`` is the plain Table Schema descriptor, as a stock validator would be given it. A file need
     not have a column that ``is_optional``; it then reads as empty. A cell of one that ``is_derived`` may be
     left empty in the file: it follows from others, and is filled in when it is read. The role "lead" marks
-    the column that names a row.
+    the column that names a row. ``default`` stands for what a file leaves unsaid.
     """
 
     name: str
@@ -53,6 +53,7 @@ class Field:
     privacy: str = ""
     is_optional: bool = False
     is_derived: bool = False
+    default: str = ""
 
     @property
     def is_required(self) -> bool:
@@ -63,6 +64,20 @@ class Field:
     def is_numeric(self) -> bool:
         """Return whether cells are numbers, to be set flush right."""
         return self.type in ("number", "integer")
+
+
+class RowRules(NamedTuple):
+    """What an item's checks say about its rows, as far as reading a file needs it."""
+
+    # The key, if it only counts the rows.
+    counter: str = ""
+    # Whether total rows are part of the record.
+    has_totals: bool = False
+    # Of a ledger: the columns that tell its accounts apart, and the categories of an opening balance.
+    accounts: tuple[str, ...] | None = None
+    openings: tuple[str, ...] = ()
+    # Of the register: the names of the items whose periods are months.
+    monthly_items: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +110,7 @@ class TableSchema:
     primary_key: tuple[str, ...] = ()
     title: str = ""
     short: ShortForm = field(default_factory=ShortForm, repr=False, hash=False)
+    rows: RowRules = field(default_factory=RowRules)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:

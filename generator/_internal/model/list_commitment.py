@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from hashlib import sha256
-from itertools import groupby
+from itertools import groupby, product
 from json.encoder import encode_basestring
 
 from generator._internal.model.merkle import leaf_of, root_over
@@ -17,6 +17,8 @@ _INNER_PAD, _OUTER_PAD = bytes(code ^ 0x36 for code in range(256)), bytes(code ^
 COUNTED_UNITS = ("人", "户")
 # The total of fewer households would reveal what one of them was paid.
 _FEWEST_HOUSEHOLDS = 5
+# Each further column doubles the spellings to try.
+_MOST_RESPELT = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,9 +39,31 @@ class ListCommitment:
     groups: Mapping[str, Decimal] = field(default_factory=dict)
 
     def binds(self, table: Table, salt: str) -> bool:
-        """Return whether this commits to ``table`` under ``salt``, in the current format or that of 0.1."""
+        """Return whether this commits to the values of ``table``, in the current format or that of 0.1."""
         expected = commitment_of(table, salt)
-        return self == expected or self == replace(expected, standard={}, groups={})
+        same_root = replace(self, root=expected.root)
+        if same_root != expected and same_root != replace(expected, standard={}, groups={}):
+            return False
+        roots = (root_of(replace(table, texts=texts), bytes.fromhex(salt)) for texts in _spellings(table))
+        return self.root == expected.root or self.root in roots
+
+
+def _spellings(table: Table) -> Iterator[Mapping[str, Sequence[str]]]:
+    """Yield the texts that a list may have had when it was sealed: a spreadsheet saves 5.20 as 5.2."""
+    numbers = [f for f in table.schema.fields if f.type == "number" and f.name in table.texts]
+    choices = []
+    for column in numbers[:_MOST_RESPELT]:
+        cells, values = table.column(column.name), set(table.column(column.name)) - {None}
+        places = max(0, -int(column.step.as_tuple().exponent)) if column.step else 2
+        short = {value: f"{value.normalize():f}" for value in values}
+        full = {value: f"{value:.{places}f}" for value in values if value == round(value, places)}
+        choices.append(
+            [(column.name, [form.get(cell, "") for cell in cells]) for form in (short | full, short)]
+        )
+    for chosen in product(*choices):
+        yield {**table.texts, **dict(chosen)}
+    if table.written:
+        yield table.written
 
 
 def commitment_of(table: Table, salt: str) -> ListCommitment:

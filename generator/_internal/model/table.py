@@ -22,10 +22,11 @@ class Table:
     """Rows of one resource, stored by column.
 
     ``values[column][i]`` is the typed cell (None when empty or unreadable), ``texts[column][i]`` the
-    text as committed, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
+    canonical text, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
     does not have appears in ``values`` alone. A document's header has each cell on a line of its own:
     ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
-    others.
+    others. In the columns ``unstated`` it leaves cells to their default. ``written`` is None if the file has
+    the canonical form; of a list it keeps the file's own spelling, over which older seals were made.
     """
 
     schema: TableSchema
@@ -34,6 +35,8 @@ class Table:
     lines: Sequence[int]
     cell_lines: Mapping[str, int] = field(default_factory=dict)
     is_completed: bool = False
+    unstated: frozenset[str] = frozenset()
+    written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
 
     def line_of(self, index: int, name: str) -> int:
         """Return the line on which the cell of row ``index`` in column ``name`` stands."""

@@ -41,6 +41,7 @@ class Village:
     valid_to: date | None = None
     successors: tuple[str, ...] = ()
     households: int | None = None
+    former_names: tuple[str, ...] = ()
 
     def is_open_on(self, day: date) -> bool:
         """Return whether the village exists on ``day``; a closed village owes nothing more."""

@@ -98,7 +98,7 @@ def _values_of(field: Field) -> _Values | None:
 
 def _texts(field: Field) -> _Values:
     constraints = field.constraints
-    allowed = frozenset(constraints["enum"]) if "enum" in constraints else None
+    allowed = frozenset((*constraints["enum"], field.default)) if "enum" in constraints else None
     pattern = re.compile(constraints["pattern"]) if "pattern" in constraints else None
     longest = min(int(constraints.get("maxLength", CELL_LIMIT)), CELL_LIMIT)
     shortest = int(constraints.get("minLength", 0))

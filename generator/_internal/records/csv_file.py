@@ -1,90 +1,140 @@
-"""Reads a CSV record: decodes its bytes, checks its header and splits it into columns."""
+"""Reads a CSV record: at once if it has the canonical form, and otherwise as it was saved."""
 
 from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Iterator, Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from itertools import islice
+from typing import TYPE_CHECKING
 
-from generator._internal.config.catalogue.forbidden_columns import personal_heading
+from generator._internal.formats.cells.text_file import ROW_LIMIT, TextProblem, detect_and_decode
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
+from generator._internal.model.village import Village
 from generator._internal.records.source_file import SIZE_LIMIT
 from generator._internal.records.table_reader import TableReader
+from generator._internal.system.lazy_regex import lazy_regex
 
-# Git's merge conflict markers.
-_CONFLICT_MARKERS = ("<<<<<<<", "=======", ">>>>>>>", "|||||||")
-ROW_LIMIT = 100_000
-_UTF8_BOM = b"\xef\xbb\xbf"
-_UTF16_BOMS = (b"\xff\xfe", b"\xfe\xff")
-_OTHER_COMMAS = "，；;、|\t"
-_UNREADABLE_HEADERS = frozenset(
-    ("csv-separator", "header-absent", "header-missing", "header-duplicate", "header-alias")
-)
+if TYPE_CHECKING:
+    from generator._internal.records.saved.saved_table import SavedTable
+
+# What a valid cell may hold and the reader would still change: spaces at its ends, or the word of a total.
+_SPACES = (" ,", ", ", " \n", "\n ", " \r", "\t", "\u3000", "\xa0")
+_TOTAL = lazy_regex(r"[合小总共累月页 ]计|总[额数共和金收支]")
+_DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
+_DOS_END = "\x1a"
 # Our own limit reports a long cell at its position; the library's limit would abort the whole file.
 csv.field_size_limit(SIZE_LIMIT)
 
 
-def read_csv(content: bytes, file: str, reader: TableReader) -> tuple[Table, list[Finding]]:
+def read_csv(
+    content: bytes, file: str, reader: TableReader, village: Village | None = None
+) -> tuple[Table, list[Finding]]:
     """Return the table in ``content`` and what is wrong with it; unreadable content is an empty table."""
+    decoded = _decode(content, file)
+    if isinstance(decoded, Finding):
+        return Table.empty(reader.schema), [decoded]
+    text, is_utf8 = decoded
+    if is_utf8 and (found := _read_canonical(text, file, reader)):
+        return found
+    saved = _read_saved(text, file, reader, village)
+    table, findings = Table.empty(reader.schema), list(saved.findings)
+    if saved.lines:
+        table, cell_findings = _read_columns(saved.columns, saved.lines, file, reader)
+        findings += cell_findings
+    elif not _has_error(findings):
+        findings.append(Finding.of("rows-missing", Place(file, 1)))
+    if is_utf8 and saved.is_canonical:
+        return table, findings
+    if is_utf8 and saved.written and _has_error(findings):
+        # A file that is valid to the letter may be published already, and the checks judge it as it stands.
+        lines = range(2, len(next(iter(saved.written.values()))) + 2)
+        literal = _read_columns(saved.written, lines, file, reader)
+        if not _has_error(literal[1]) and not literal[0].unstated:
+            return literal
+    return replace(table, written=(saved.written or {}) if reader.hides_values else {}), findings
+
+
+def saved_table(content: bytes, schema: TableSchema, file: str = "") -> SavedTable | None:
+    """Return the canonical cells of a file without validating them; None if its form is refused."""
     text = decode_csv(content, file)
     if isinstance(text, Finding):
-        return Table.empty(reader.schema), [text]
-    plain = _plain_columns(text)
-    if plain is None:
-        return _read_rows(text, file, reader)
+        return None
+    saved = _read_saved(text, file, TableReader(schema), None)
+    return None if _has_error(saved.findings) else saved
+
+
+def canonical_csv(content: bytes, schema: TableSchema, file: str = "") -> bytes:
+    """Return a file in the canonical form; one that has it, or whose form is refused, comes back as it is."""
+    saved, decoded = saved_table(content, schema, file), _decode(content, file)
+    if saved is None or isinstance(decoded, Finding) or (saved.is_canonical and decoded[1]):
+        return content
+    return format_csv([saved.columns, *zip(*saved.columns.values(), strict=True)]).encode()
+
+
+def _has_error(findings: Sequence[Finding]) -> bool:
+    return any(finding.is_error for finding in findings)
+
+
+def _read_saved(text: str, file: str, reader: TableReader, village: Village | None) -> SavedTable:
+    # The parsers of spreadsheet cells are slow to load, and canonical files do not need them.
+    from generator._internal.records.saved.saved_table import read_saved
+
+    return read_saved(text, file, reader, village)
+
+
+def _read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]] | None:
+    """Return a table whose form and cells are plainly canonical; None if it needs a closer look."""
+    schema = reader.schema
+    if any(space in text for space in _SPACES) or (plain := _plain_columns(text)) is None:
+        return None
     header, columns = plain
-    findings = list(header_findings(header, reader, file))
-    if any(finding.code in _UNREADABLE_HEADERS for finding in findings):
-        return Table.empty(reader.schema), findings
-    table, cell_findings = _read_columns(header, columns, range(2, len(columns[0]) + 2), file, reader)
-    return table, findings + cell_findings
-
-
-def _read_rows(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]]:
-    empty = Table.empty(reader.schema)
-    rows = _rows(text, file)
-    if isinstance(rows, Finding):
-        return empty, [rows]
-    if not any(map(any, rows)):
-        header = "，".join(field.name for field in reader.schema.columns_of(()))
-        return empty, [Finding.of("file-empty", Place(file), header=header)]
-    findings = list(header_findings(rows[0], reader, file))
-    if any(finding.code in _UNREADABLE_HEADERS for finding in findings):
-        return empty, findings
-    complete_rows, lines = _complete_rows(rows, file, findings)
-    if not complete_rows:
-        if not findings:
-            findings.append(Finding.of("rows-missing", Place(file, 1)))
-        return empty, findings
-    columns: list[Sequence[str]] = list(zip(*complete_rows, strict=True))
-    table, cell_findings = _read_columns(rows[0], columns, lines, file, reader)
-    return table, findings + cell_findings
+    if tuple(header) not in reader.right_headers:
+        if header != [field.name for field in schema.columns_of(header)]:
+            return None
+        reader.right_headers.add(tuple(header))
+    texts = dict(zip(header, columns, strict=True))
+    if schema.rows.monthly_items is not None:
+        if _DATE_FOR_PERIOD.search(",".join(texts["期间"])):
+            return None
+    elif (
+        not schema.rows.has_totals
+        and ("计" in text or "总" in text)
+        and _TOTAL.search(text, text.index("\n"))
+    ):
+        return None
+    return reader.read_plain(texts, range(2, len(columns[0]) + 2), file)
 
 
 def _read_columns(
-    header: list[str],
-    columns: Sequence[Sequence[str]],
-    lines: Sequence[int],
-    file: str,
-    reader: TableReader,
+    columns: Mapping[str, Sequence[str]], lines: Sequence[int], file: str, reader: TableReader
 ) -> tuple[Table, list[Finding]]:
-    # A table with unknown or moved columns is still read, so that one run reports all errors.
-    positions = {name: position for position, name in enumerate(header)}
-    order = [positions.get(field.name) for field in reader.schema.fields]
-    in_order = [None if position is None else columns[position] for position in order]
-    return reader.read(in_order, lines, file)
+    """Validate ``columns``, with the schema's defaults for what they leave unsaid."""
+    filled, unstated = dict(columns), set()
+    for field in reader.schema.fields:
+        cells = columns.get(field.name, ()) if field.default else ()
+        # Beside rows that name their account, an empty cell could mean any of them.
+        if "" in cells and not (field.name in (reader.schema.rows.accounts or ()) and any(cells)):
+            filled[field.name] = [cell or field.default for cell in cells]
+            unstated.add(field.name)
+    table, findings = reader.read([filled.get(field.name) for field in reader.schema.fields], lines, file)
+    return replace(table, unstated=frozenset(unstated)) if unstated else table, findings
 
 
 def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
-    """Return header and columns of a simple table; None when the table needs the csv module.
+    """Return header and columns of a simple table; None for any other.
 
-    A simple table has no quotes, no blank lines, and the same number of cells in every line.
+    A simple table has no blank lines, and the same number of cells in every line.
     """
     text = text.replace("\r\n", "\n")
-    if '"' in text or "\r" in text or "\n" not in text:
+    if "\r" in text or "\n" not in text:
         return None
+    if '"' in text:
+        return _quoted_columns(text)
     head, _end, body = text.partition("\n")
     body = body.removesuffix("\n")
     rows, width = body.count("\n") + 1, head.count(",") + 1
@@ -99,88 +149,29 @@ def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
     return head.split(","), [first, *(cells[position::width] for position in range(1, width))]
 
 
-def decode_csv(content: bytes, file: str) -> str | Finding:
-    """Return the text of a file, or the finding that says why it has none."""
-    if content.startswith(_UTF16_BOMS):
-        return Finding.of("file-encoding", Place(file, 1))
-    if b"\0" in content:
-        return Finding.of("file-nul", Place(file, content[: content.index(b"\0")].count(b"\n") + 1))
+def _quoted_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
     try:
-        return content.removeprefix(_UTF8_BOM).decode("utf-8")
-    except UnicodeDecodeError as error:
-        return Finding.of("file-encoding", Place(file, error.object[: error.start].count(b"\n") + 1))
-
-
-def _rows(text: str, file: str) -> list[list[str]] | Finding:
-    reader = csv.reader(io.StringIO(text, newline=""), strict=True)
-    rows: list[list[str]] = []
-    try:
-        # extend keeps the rows read before an error.
-        rows.extend(islice(reader, ROW_LIMIT + 1))
+        header, *rows = islice(csv.reader(io.StringIO(text, newline=""), strict=True), ROW_LIMIT + 1)
     except csv.Error:
-        return Finding.of("csv-syntax", Place(file, len(rows) + 1))
-    if len(rows) > ROW_LIMIT:
-        return Finding.of("rows-too-many", Place(file, len(rows)), limit=ROW_LIMIT)
-    return rows
+        return None
+    is_simple = len(rows) < ROW_LIMIT and set(map(len, rows)) == {len(header)} and all(map(any, rows))
+    return (header, list(map(list, zip(*rows, strict=True)))) if is_simple else None
 
 
-def header_findings(header: Sequence[str], reader: TableReader, file: str) -> Iterator[Finding]:
-    """Yield what is wrong with the first row: columns missing, doubled, unknown, in another order."""
-    if tuple(header) in reader.right_headers:
-        return
-    is_right = True
-    for finding in _header_findings(header, reader, file):
-        is_right = False
-        yield finding
-    if is_right:
-        reader.right_headers.add(tuple(header))
+def decode_csv(content: bytes, file: str) -> str | Finding:
+    """Return the text of a file in UTF-8, GB18030 or UTF-16, or the finding that says why it has none."""
+    decoded = _decode(content, file)
+    return decoded if isinstance(decoded, Finding) else decoded[0]
 
 
-def _header_findings(header: Sequence[str], reader: TableReader, file: str) -> Iterator[Finding]:
-    names = [field.name for field in reader.schema.columns_of(header)]
-    if not set(names) & set(header):
-        is_one_cell = len(header) == 1 and any(char in header[0] for char in _OTHER_COMMAS)
-        code = "csv-separator" if is_one_cell else "header-absent"
-        yield Finding.of(code, Place(file, 1), columns=",".join(names))
-        return
-    recognised = set(names)
-    for field in reader.schema.fields:
-        written = next((alias for alias in field.aliases if alias in header), None)
-        if field.name in header:
-            if header.count(field.name) > 1:
-                yield Finding.of("header-duplicate", Place(file, 1, field.name), column=field.name)
-        elif written is not None:
-            recognised.add(written)
-            yield Finding.of("header-alias", Place(file, 1, written), written=written, column=field.name)
-        elif not field.is_optional:
-            yield Finding.of("header-missing", Place(file, 1, field.name), column=field.name)
-    unknown = {name: position for position, name in enumerate(header, start=1) if name not in recognised}
-    for name, position in unknown.items():
-        # When the header row is missing, this may be a person's name.
-        quoted_name = reader.heading(name)
-        place = Place(file, 1, None if reader.hides_values else quoted_name or None)
-        message_args = {"position": position, "column": quoted_name, "columns": "、".join(names)}
-        personal = personal_heading(name, of_persons=reader.hides_values)
-        yield Finding.of("header-personal" if personal else "header-unknown", place, **message_args)
-    if sorted(header) == sorted(names) and list(header) != names:
-        yield Finding.of("header-order", Place(file, 1), columns=",".join(names))
-
-
-def _complete_rows(
-    rows: list[list[str]], file: str, findings: list[Finding]
-) -> tuple[list[list[str]], Sequence[int]]:
-    body, width = rows[1:], len(rows[0])
-    if set(map(len, rows)) == {width} and all(map(any, body)):
-        return body, range(2, len(rows) + 1)
-    complete_rows, lines = [], []
-    for line, row in enumerate(body, start=2):
-        if not any(row):
-            findings.append(Finding.of("row-blank", Place(file, line)))
-        elif len(row) != width and row[0].startswith(_CONFLICT_MARKERS):
-            findings.append(Finding.of("row-unmerged", Place(file, line)))
-        elif len(row) != width:
-            findings.append(Finding.of("row-cells", Place(file, line), cells=len(row), columns=width))
-        else:
-            complete_rows.append(row)
-            lines.append(line)
-    return complete_rows, lines
+def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:
+    """Return the text of a file, and whether it is plain UTF-8."""
+    try:
+        encoding, text = detect_and_decode(content)
+    except TextProblem as problem:
+        if b"\0" not in content:
+            return Finding.of("file-encoding", Place(file, problem.line))
+        encoding, text = "", content.decode("latin-1")
+    if "\0" in text:
+        return Finding.of("file-nul", Place(file, text.count("\n", 0, text.index("\0")) + 1))
+    return text.removesuffix(_DOS_END), encoding == "utf-8" and not text.endswith(_DOS_END)

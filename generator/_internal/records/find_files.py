@@ -233,6 +233,9 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 publications = SourceFile(
                     entry.path, config.display_path(Path(entry.path)), "", entry.name, False
                 )
+            elif entry.name.lower() == "publications.csv" and not is_private:
+                place = Place(config.display_path(Path(entry.path)))
+                findings.append(Finding.of("file-suffix", place, suffix="csv", name=entry.name.lower()))
             elif entry.name == "village.yaml" and not is_private:
                 village_file = SourceFile(
                     entry.path, config.display_path(Path(entry.path)), "", entry.name, False

@@ -27,10 +27,8 @@ from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
 from generator._internal.records.source_file import PARTIES_SUFFIX, SourceFile
 from generator._internal.records.table_reader import TableReader
+from generator._internal.records.unnamed_books import with_books
 from generator._internal.system.verbose import log_step
-
-# When re-saving in a spreadsheet explains at least this many errors, one finding replaces them.
-_MIN_EXPLAINED_ERRORS = 5
 
 
 class PackageReader:
@@ -70,7 +68,7 @@ class PackageReader:
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
         path = listing.publications.display_path if listing.publications else ""
-        apart, parties = tuple(told_apart(resources)), tuple(map(_party_file, listing.parties))
+        apart, parties = tuple(told_apart(with_books(resources))), tuple(map(_party_file, listing.parties))
         marks = b""
         for file in (file for file in listing.bank if not file.is_private):
             marks = _content(file)
@@ -172,9 +170,7 @@ class PackageReader:
             table, parts, findings = self._unreadable_result(item, content)
             content = b""
         else:
-            table, parts, findings = self._read_tables(item, content, file)
-            if not item.is_document and any(finding.is_error for finding in findings):
-                table, findings = self._recover_resaved(village, item, file, content, table, findings)
+            table, parts, findings = self._read_tables(village, item, content, file)
         return replace(
             found,
             sha256=hashlib.sha256(content).hexdigest(),
@@ -184,43 +180,6 @@ class PackageReader:
             committed=None if item.is_private else content,
         )
 
-    def _recover_resaved(
-        self,
-        village: Village,
-        item: DisclosureItem,
-        file: SourceFile,
-        content: bytes,
-        table: Table,
-        findings: list[Finding],
-    ) -> tuple[Table, list[Finding]]:
-        """Return the table as it was before a spreadsheet re-saved it, if that explains its errors.
-
-        Other validators would still refuse the file, so one finding says how to repair it.
-        """
-        # The parsers of spreadsheet cells are slow to load, and valid tables do not need them.
-        from generator._internal.records.resaved_values import read_saved_again
-
-        saved = read_saved_again(content, item.schema)
-        if saved is None:
-            return table, findings
-        recovered, remaining = read_csv(saved.content, file.display_path, self._readers_of(item)[0])
-        errors_before = sum(finding.is_error for finding in findings)
-        explained = errors_before - sum(finding.is_error for finding in remaining)
-        if findings[0].code != "file-encoding" and explained < _MIN_EXPLAINED_ERRORS:
-            return table, findings
-        line, column = saved.changed[0] if saved.changed else (1, None)
-        resaved_finding = Finding.of(
-            "file-saved-again",
-            Place(file.display_path, line, column),
-            count=len(saved.changed),
-            encoding=saved.encoding.upper(),
-            village=village.slug,
-            item=item.name,
-            stem=file.stem,
-            file=file.display_path,
-        )
-        return recovered, [resaved_finding, *remaining]
-
     @staticmethod
     def _unreadable_result(
         item: DisclosureItem, finding: Finding
@@ -228,14 +187,14 @@ class PackageReader:
         return Table.empty(item.schema), {}, [finding]
 
     def _read_tables(
-        self, item: DisclosureItem, content: bytes, file: SourceFile
+        self, village: Village, item: DisclosureItem, content: bytes, file: SourceFile
     ) -> tuple[Table, dict[str, Table], list[Finding]]:
         if not self._reads_tables:
             return Table.empty(item.schema), {}, []
         head, parts = self._readers_of(item)
         if item.is_document:
             return read_document(content, file.display_path, head, parts, file.parse_yaml)
-        table, findings = read_csv(content, file.display_path, head)
+        table, findings = read_csv(content, file.display_path, head, village)
         return table, {}, findings
 
     def _readers_of(self, item: DisclosureItem) -> tuple[TableReader, dict[str, TableReader]]:
@@ -269,10 +228,7 @@ def _path_findings(
 ) -> Iterator[Finding]:
     place = Place(file.display_path)
     suffix = suffix_of(item)
-    if ending != suffix and ending.lower().replace("yml", "yaml") == suffix:
-        name = f"{mask_digits(file.name).rpartition('.')[0]}.{suffix}"
-        yield Finding.of("file-suffix", place, suffix=suffix, name=name)
-    elif ending != suffix:
+    if ending.lower().replace("yml", "yaml") != suffix:
         yield Finding.of("file-type", place, item=item.title, suffix=suffix)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)

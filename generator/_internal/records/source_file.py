@@ -15,7 +15,7 @@ COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
 # Who is named beside the rows of a ledger; it lies in the private content folder.
 PARTIES_SUFFIX = ".parties.csv"
 SIZE_LIMIT = 32 * 1024 * 1024
-_RECORD_SUFFIXES = (".csv", ".yaml", SALT_SUFFIX)
+_RECORD_SUFFIXES = (".csv", ".yaml", ".yml", SALT_SUFFIX)
 
 
 @dataclass(slots=True, unsafe_hash=True)
@@ -57,7 +57,7 @@ class SourceFile:
         if self._content is not None:
             return self._content
         content = read_bytes(self.path, self.display_path)
-        if isinstance(content, bytes) and self.name.endswith(_RECORD_SUFFIXES):
+        if isinstance(content, bytes) and self.name.lower().endswith(_RECORD_SUFFIXES):
             self._content = content
         return content
 

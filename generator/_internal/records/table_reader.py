@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
 
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.date_parser import read_day
@@ -17,6 +18,9 @@ from generator._internal.model.item import TRUE_TEXTS, Field, TableSchema
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.column_parsers import CELL_LIMIT, ColumnParser, number_form
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
+
+if TYPE_CHECKING:
+    from generator._internal.formats.cells.header_names import Vocabulary
 
 HIDDEN = N_("（内容不显示）")
 _CONSTRAINT_CODES = {
@@ -54,6 +58,26 @@ class TableReader:
         self._optional_key_fields = [] if any(field.is_required for field in fields) else fields
         unique = ((field.name,) for field in schema.fields if field.constraints.get("unique") is True)
         self._unique_keys = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
+
+    @cached_property
+    def vocabulary(self) -> Vocabulary:
+        """Return the spellings of the schema's headings, which canonical files do not need."""
+        from generator._internal.formats.cells.header_names import Vocabulary
+
+        return Vocabulary(self.schema)
+
+    def read_plain(
+        self, texts: Mapping[str, Sequence[str]], lines: Sequence[int], file: str
+    ) -> tuple[Table, list[Finding]] | None:
+        """Return what ``read`` would if every cell of the columns ``texts`` is obviously valid; else None."""
+        values: dict[str, Sequence[Any]] = {}
+        for field, parser in self._parsers:
+            typed = parser.column(texts[field.name]) if field.name in texts else (None,) * len(lines)
+            if typed is None:
+                return None
+            values[field.name] = typed
+        table = Table(self.schema, values, texts, lines)
+        return table, [*self._missing_keys(table, file, ()), *self._repeated_keys(table, file)]
 
     def read(
         self, columns: Sequence[Sequence[str] | None], lines: Sequence[int], file: str

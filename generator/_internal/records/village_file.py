@@ -42,6 +42,7 @@ def read_village(
             folder=f"{township}/{folder.name}",
             contacts=contacts_of(section),
             bodies=_split_texts(section, "bodies"),
+            former_names=section.texts("former_names"),
             former_codes=_split_texts(section, "former_codes"),
             valid_from=section.day("valid_from"),
             valid_to=section.day("valid_to"),

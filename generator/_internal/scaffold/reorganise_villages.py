@@ -83,7 +83,10 @@ def renamed(config: CountyConfig, village: Village, name: str, code: str) -> dic
     lines: dict[str, str] = {}
     after = village
     if name and name != village.name:
-        lines["name"], after = _quoted(name), replace(after, name=name)
+        # The titles of its earlier tables go on naming it as it was.
+        names = tuple(dict.fromkeys((*village.former_names, village.name)))
+        lines |= {"name": _quoted(name), "former_names": f"[{', '.join(map(_quoted, names))}]"}
+        after = replace(after, name=name, former_names=names)
     if code and code != village.code:
         former = tuple(
             dict.fromkeys(old_code for old_code in (*village.former_codes, village.code) if old_code != code)

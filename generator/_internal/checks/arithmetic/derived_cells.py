@@ -130,9 +130,11 @@ def _complete_item(
         derived = {field.name for field in _derived_fields(resource.item)}
         amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
+        if doubts := tuple(_openings_as_income(resource, openings)):
+            completed = replace(completed, findings=(*completed.findings, *doubts))
         is_held = resource.is_held_back or resource.path in held
         is_reliable = _has_readable_numbers(resource) and not (
-            is_held and _is_contradicted(resource, amounts)
+            doubts or (is_held and _is_contradicted(resource, amounts))
         )
         closing = closing_amounts(completed) if is_reliable else {}
         closings_by_slug[resource.slug] = resource.period, {**openings, **closing} if is_reliable else {}
@@ -141,6 +143,19 @@ def _complete_item(
             carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
             completed = replace(completed, carries=carries)
         yield completed, amounts, is_reliable and _has_readable_numbers(completed)
+
+
+def _openings_as_income(resource: Resource, openings: Mapping[Key, Decimal]) -> Iterator[Finding]:
+    """Yield an error where an account begins with unclassified income that equals its opening balance."""
+    table = resource.table
+    category, income, balance = map(table.schema.name_of, ("category", "income", "balance"))
+    if not (category and income and balance) or category not in table.unstated:
+        return
+    keys, default = table.keys(series_columns(resource.item)), table.schema.field_named(category).default
+    for key, row in {keys[row]: row for row in reversed(range(len(table)))}.items():
+        is_unproved = table.column(category)[row] == default and table.column(balance)[row] is None
+        if is_unproved and openings.get(key) and table.column(income)[row] == openings[key]:
+            yield Finding.of("opening-as-income", Place(resource.path, table.lines[row], income))
 
 
 def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
@@ -193,6 +208,11 @@ def _typed(amount: Decimal, field: Field) -> Decimal | int:
 
 def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
     """Yield an error for the first underivable cell of each series; the later cells depend on it."""
+    if rows and resource.table.unstated and not any(resource.table.texts[field.name]):
+        # The file need not have this column, and its other errors may be why the opening is unknown.
+        if not resource.is_held_back:
+            yield Finding.of("opening-missing", Place(resource.path, resource.table.lines[rows[0]]))
+        return
     keys = resource.table.keys(series_columns(resource.item))
     example = _("，例如 {example}").format(example=field.example) if field.example else ""
     for row in sorted({keys[row]: row for row in reversed(rows)}.values()):

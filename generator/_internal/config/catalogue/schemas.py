@@ -22,6 +22,7 @@ from generator._internal.config.catalogue.guides import load_guides
 from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
 from generator._internal.config.catalogue.short_forms import load_short_form, require_short_names
+from generator._internal.config.catalogue.row_rules import as_register, with_row_rules
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -105,7 +106,8 @@ def load_catalogue(root: Path, categories: Mapping[str, str]) -> Catalogue:
     for item in register:
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
-    return Catalogue(versions, _in_order(register)[-1])
+    every = (item for items in versions.values() for item in items)
+    return Catalogue(versions, as_register(_in_order(register)[-1], every))
 
 
 def _require_register(item: DisclosureItem) -> None:
@@ -208,7 +210,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     names.close()
     disclosure.close()
     section.close()
-    return item
+    return with_row_rules(item)
 
 
 def _privacy(section: Section) -> dict[str, str]:
@@ -285,6 +287,7 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         privacy=privacy.get(name, ""),
         is_optional=section.flag("optional"),
         is_derived=section.flag("derived"),
+        default=section.text("default", ""),
     )
     if field.step is not None and field.step <= 0:
         section.fail(_("应当大于零"), "step")
@@ -345,6 +348,8 @@ def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: S
             key: str(value) if isinstance(value, Decimal | date) else value
             for key, value in constraints.items()
         }
+    if "enum" in constraints and section.text("default", "") not in ("", *constraints["enum"]):
+        descriptor["constraints"]["enum"] = [*constraints["enum"], section.text("default")]
     return descriptor
 
 

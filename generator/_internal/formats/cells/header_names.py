@@ -140,20 +140,20 @@ class Vocabulary:
         return {}
 
     def _find(self, upper: str, lower: str) -> Field | None:
-        found = self._field_called(upper + lower)
+        found = self.field_called(upper + lower)
         if found is not None:
             return found
         # 上年 over 金额 is another amount than the one that is asked for.
         found = (
-            self._field_called(lower)
+            self.field_called(lower)
             if lower and not _OTHER_PERIOD_OR_PLAN.search(normalise_label(upper))
             else None
         )
         if found is not None:
             return found
         if upper and normalise_label(lower) in _AMOUNT:
-            return self._field_called(upper)
-        found = self._field_called(upper) if upper and without_brackets(lower)[0] in _TOTALS else None
+            return self.field_called(upper)
+        found = self.field_called(upper) if upper and without_brackets(lower)[0] in _TOTALS else None
         return found if found is not None and found.is_numeric else None
 
     def days_of(self, label: str) -> list[Field]:
@@ -221,7 +221,8 @@ class Vocabulary:
         """Return whether the cells below a heading say 收入 or 支出 of their rows."""
         return bool(self.sides) and without_brackets(label)[0] in _SIDE_HEADINGS
 
-    def _field_called(self, label: str) -> Field | None:
+    def field_called(self, label: str) -> Field | None:
+        """Return the column that a heading of one row means, or None."""
         whole = normalise_label(label)
         if not whole:
             return None
@@ -231,6 +232,9 @@ class Vocabulary:
         if ("借" in whole or "贷" in whole) and (side := self.side_in_brackets(label)):
             return side
         whole = plain_heading(label)
+        name, _bracket, unit = whole.removesuffix(")").rpartition("(")
+        if (counted := self._names.get(name)) and unit == counted.unit and whole not in self._names:
+            return counted
         stripped, notes = without_brackets(whole)
         known_field = self._names.get(stripped)
         # 收入（借方）: what appears in the brackets is another name of the same column.

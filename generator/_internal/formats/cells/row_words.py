@@ -42,6 +42,15 @@ _BALANCE = lazy_regex(
 )
 # Cash or deposits: as a row's whole label, this names a balance.
 _CASH_OR_DEPOSIT = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
+SIGNATURE = lazy_regex(
+    r".{0,20}(?:盖章|公章|签章|签字)\)?:?|(?:[12][0-9]{3})年[0-9]{1,2}月[0-9]{1,2}日"
+    r"|.{2,20}(?:村|社区|村委会|居委会|委员会|监委会|合作社|人民政府|办事处|小组)"
+)
+# Words that say when and where a balance is held. A label with any other word may be an entry's.
+_BALANCE_WORDS = lazy_regex(
+    r"余额|结[余存转]|滚存|转[来入]|现金|银行|存款|库存|账[面上户]|金额|截[至止]|[0-9一二三四五六七八九十]"
+    r"|[承接上下前本当个月期季年页份度日初末底数():]"
+)
 _EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
 _LATER = lazy_regex(r"本|末|底|下|当|现有|截")
 _MONTH = lazy_regex(r"([0-9]{1,2})月")
@@ -97,6 +106,14 @@ def proposed_role(label: str, month: int | None = None) -> Role | None:
     if _YEAR_TO_DATE.search(label):
         return Role.OTHER
     return Role.TOTAL if _TOTAL.search(label) else None
+
+
+def balance_role(label: str) -> Role | None:
+    """Return the role of a label that names a balance and nothing else, such as 上月结转; else None."""
+    if len(label) > _LONGEST_LABEL or not _BALANCE.search(label) or _BALANCE_WORDS.sub("", label):
+        return None
+    # 9月底余额 opens October and closes September.
+    return Role.BALANCE if _MONTH.search(label) else _balance_role(label, None)
 
 
 def _balance_role(label: str, month: int | None) -> Role:

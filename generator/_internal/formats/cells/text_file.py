@@ -18,6 +18,7 @@ _LOOK_ALIKES = "，；、|"
 _UTF8_BOM, _UTF16_LE, _UTF16_BE = b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"
 _DOS_END = b"\x1a"
 _SAMPLE_LINES = 200
+_SAMPLE_CHARACTERS = 100_000
 _COMMON_SHARE = 0.8
 # In UTF-16 at least one byte in this many is null: each comma, digit and line break has one.
 _NULL_SHARE = 50
@@ -68,7 +69,7 @@ def detect_and_decode(content: bytes) -> tuple[str, str]:
     for bom, encoding in ((_UTF8_BOM, "utf-8"), (_UTF16_LE, "utf-16-le"), (_UTF16_BE, "utf-16-be")):
         if content.startswith(bom):
             return encoding, _decode_strictly(content.removeprefix(bom), encoding)
-    if content.count(0) * _NULL_SHARE >= len(content):
+    if 0 in content and content.count(0) * _NULL_SHARE >= len(content):
         evens, odds = content[::2].count(0), content[1::2].count(0)
         encoding = "utf-16-le" if odds > evens else "utf-16-be"
         return encoding, _decode_strictly(content, encoding)
@@ -119,19 +120,11 @@ def _encoding_of(line: bytes) -> str:
 
 def is_plausible(text: str) -> bool:
     """Return whether most characters are common ones, which is false of Big5 decoded as GB18030."""
-    non_ascii = [character for character in text if not character.isascii()][:10_000]
-    if not non_ascii:
-        return True
-    common = sum(1 for character in non_ascii if _is_common(character))
-    return common >= _COMMON_SHARE * len(non_ascii)
-
-
-def _is_common(character: str) -> bool:
-    try:
-        character.encode("gb2312")
-    except UnicodeEncodeError:
-        return False
-    return True
+    sample = text[:_SAMPLE_CHARACTERS]
+    plain = len(sample.encode("ascii", "ignore"))
+    # GB 2312 holds the common characters, in two bytes each.
+    common = (len(sample.encode("gb2312", "ignore")) - plain) // 2
+    return common >= _COMMON_SHARE * (len(sample) - plain)
 
 
 def delimiter_of(text: str) -> str:

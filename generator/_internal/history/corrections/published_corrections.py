@@ -149,7 +149,13 @@ def read_corrections(
         entries = without_masked(corrections_of(files, reader.read, erased, purges))
         entries = tuple(with_erasure(entry, erasures) for entry in entries)
         register = RegisterVersions(
-            package.register, path, timeline, checked_village.as_of, reader.read, erased
+            package.register,
+            path,
+            timeline,
+            checked_village.as_of,
+            reader.read,
+            erased,
+            config.catalogue.register.schema,
         )
         arrivals, purged = (
             dict(register.arrivals(package.publications)),

@@ -12,13 +12,14 @@ from functools import cached_property
 from hashlib import sha256
 from itertools import pairwise
 
+from generator._internal.diff.file_diff import respelt_table
 from generator._internal.diff.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.history.corrections.correction_kinds import Arrival
 from generator._internal.history.logged_lines import logged_lines
 from generator._internal.history.public_versions import PublicContents, PublicVersion, is_record, record_of
 from generator._internal.history.timeline import FileVersion, Timeline
-from generator._internal.model.item import DisclosureItem
+from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.records.publications_file import IDENTITY, KIND, NOTE, PERIOD
 
@@ -38,9 +39,10 @@ class RegisterVersions:
         as_of: date,
         read: Callable[[str], bytes | None],
         erased: Mapping[str, str],
+        schema: TableSchema,
     ) -> None:
         self._content, self._path, self._timeline, self._as_of = content, path, timeline, as_of
-        self._read, self._erased = read, erased
+        self._read, self._erased, self._schema = read, erased, schema
         self._parsed: dict[bytes, _Rows] = {}
 
     def arrivals(self, lines: Sequence[Publication]) -> Iterator[tuple[int, Arrival]]:
@@ -151,13 +153,13 @@ class RegisterVersions:
 
     def _rows(self, content: bytes | None) -> _Rows:
         if content is not None and content not in self._parsed:
-            self._parsed[content] = _parse(content)
+            self._parsed[content] = _parse(content, self._schema)
         return None if content is None else self._parsed[content]
 
 
-def _parse(content: bytes) -> _Rows:
+def _parse(content: bytes, schema: TableSchema) -> _Rows:
     try:
-        table = parse_text_table(detect_and_decode(content)[1])
+        table = respelt_table(content, schema, "") or parse_text_table(detect_and_decode(content)[1])
     except TextProblem:
         return None
     if isinstance(table, CompareProblem):

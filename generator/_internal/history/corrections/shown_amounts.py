@@ -31,6 +31,7 @@ from generator._internal.model.table import Table
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.record_path import RecordPath, shown_subject
 from generator._internal.records.table_reader import TableReader
+from generator._internal.records.unnamed_books import with_books
 
 _UNKNOWN = CompareProblem(N_("表里空着、由别的表算出的数，现在算不出来了，不能和填上的数比较"))
 # The tables of one version, and that version.
@@ -105,7 +106,7 @@ class ShownAmounts:
                 resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
             )
             self._completed[key] = {
-                resource.path: resource.table for resource in complete_without_gaps(ordered)
+                resource.path: resource.table for resource in complete_without_gaps(with_books(ordered))
             }
         completed = self._completed[key].get(record)
         if completed is None or len(completed) != len(table):
@@ -130,7 +131,7 @@ class ShownAmounts:
         readers: dict[int, TableReader] = {}
         for record, content in self._files(items, line):
             subject = shown_subject(f"{self._package.village.folder}/{record}", self._config)
-            if subject.item is not None and record.endswith(".csv"):
+            if subject.item is not None and record.lower().endswith(".csv"):
                 if id(subject.item) not in readers:
                     readers[id(subject.item)] = TableReader(subject.item.schema)
                 # A lost version is unreadable, and so leaves the periods after it unknown.

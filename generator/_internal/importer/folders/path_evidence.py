@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import find_dates, written_time
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.identity.own_words import OwnWords
 from generator._internal.importer.recognise.identity.path_parts import (
@@ -28,7 +29,6 @@ from generator._internal.importer.recognise.identity.table_identity import (
     villages_in,
     years_in,
 )
-from generator._internal.importer.recognise.identity.title_dates import find_dates, written_time
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.finding import Finding, Place
 

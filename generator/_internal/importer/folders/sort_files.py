@@ -9,6 +9,7 @@ from datetime import date
 from pathlib import Path
 
 from generator._internal.formats.cells.grid import Grid, Workbook
+from generator._internal.formats.cells.title_dates import find_dates, period_of, times_of
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
@@ -20,7 +21,6 @@ from generator._internal.importer.recognise.identity.table_identity import (
     UnidentifiedTableError,
     village_of,
 )
-from generator._internal.importer.recognise.identity.title_dates import find_dates, period_of, times_of
 from generator._internal.importer.recognise.import_context import ImportContext
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.skipped_sheets import row_of_nothing

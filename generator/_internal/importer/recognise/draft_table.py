@@ -17,6 +17,7 @@ from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import DateMentions
 from generator._internal.importer.account.cell_dispositions import (
     CellSpan,
     classify_cells,
@@ -54,7 +55,6 @@ from generator._internal.importer.recognise.identity.table_identity import (
     years_in,
 )
 from generator._internal.importer.recognise.identity.table_period import first_period, require_kind
-from generator._internal.importer.recognise.identity.title_dates import DateMentions
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
 from generator._internal.importer.recognise.join_tables import closings_before
 from generator._internal.importer.recognise.layouts.month_sections import ask_about_months

@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import DateMentions, find_dates
 from generator._internal.formats.cells.units import stated_factor
 from generator._internal.importer.recognise.columns.header_rows import Heading
 from generator._internal.importer.recognise.footers import is_footer
-from generator._internal.importer.recognise.identity.title_dates import DateMentions, find_dates
 from generator._internal.importer.recognise.rows.row_kinds import total_word
 from generator._internal.model.item import TableSchema
 from generator._internal.records.party_file import HEADER as PARTY_HEADER

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
+from generator._internal.records.csv_file import canonical_csv
 
 _BOM = "\ufeff"
 
@@ -44,9 +45,9 @@ class EditableCsv:
 
 
 def read_rows(content: bytes, schema: TableSchema) -> EditableCsv | None:
-    """Return the table in ``content``, or None unless it has the columns of ``schema`` in order."""
+    """Return the table in ``content``, in its canonical form; None if it is no table of ``schema``."""
     try:
-        text = content.decode("utf-8")
+        text = canonical_csv(content, schema).decode("utf-8")
         found = list(csv.reader(io.StringIO(text.removeprefix(_BOM), newline=""), strict=True))
     except (UnicodeDecodeError, csv.Error):
         return None

@@ -13,6 +13,7 @@ from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.records.csv_file import canonical_csv
 
 Row = tuple[str, ...]
 
@@ -58,6 +59,7 @@ def parse_table_rows(content: bytes, schema: TableSchema) -> list[Row] | None:
 
     A row has a cell for each column of the schema, an empty one for those that the table does not have.
     """
+    content = canonical_csv(content, schema)
     try:
         found = [tuple(row) for row in csv.reader(io.StringIO(content.decode("utf-8-sig"), newline=""))]
     except (UnicodeDecodeError, csv.Error):

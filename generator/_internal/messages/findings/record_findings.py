@@ -20,16 +20,9 @@ RECORDS: dict[str, Wording] = {
         example="content/qingxi/he/village.yaml",
     ),
     "file-encoding": Wording(
-        N_("这个文件不是 UTF-8 编码"),
+        N_("从这一行起认不出文字的编码：不是 UTF-8、GB18030 或 UTF-16，或者几种混在一起"),
         N_("表格请在 WPS 或 Excel 里另存为「CSV UTF-8（逗号分隔）」；文本请在记事本里另存，编码选 UTF-8"),
         example="finance/2026-02.csv 第 1 行",
-    ),
-    "file-saved-again": Wording(
-        N_("这份表被表格软件另存过，写法和规定的不同：编码 {encoding}，改了写法的有 {count} 格"),
-        N_(
-            "内容都认得出来，请运行 cunwu import --replace --village {village} --item {item} --period {stem} {file}，会改写成规定的样子"
-        ),
-        example="finance/2026-02.csv 第 2 行「日期」 | count=5 | encoding=UTF-8 | file=content/qingxi/qingshi/finance/2026-02.csv | item=finance | stem=2026-02 | village=qingshi",
     ),
     "file-nul": Wording(
         N_("文件里有空字节（NUL），不是文本"),
@@ -54,7 +47,7 @@ RECORDS: dict[str, Wording] = {
     "file-suffix": Wording(
         N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"),
         N_("请改名为 {name}，内容不用动"),
-        example="notice/2026-03-01.YAML | name=2026-03-01.yaml | suffix=yaml",
+        example="publications.CSV | name=publications.csv | suffix=csv",
     ),
     "file-unexpected": Wording(
         N_("不知道这个文件属于哪一项，没有读它"),
@@ -161,45 +154,50 @@ RECORDS: dict[str, Wording] = {
         N_("请检查这一行：内容里的英文引号要写成两个，外面再加一对引号；也可改用中文引号"),
         example="finance/2026-02.csv 第 5 行",
     ),
-    "csv-separator": Wording(
-        N_("各列没有用英文逗号隔开"),
-        N_("请在 WPS 或 Excel 里另存为「CSV UTF-8（逗号分隔）」；表头是：{columns}"),
-        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
+    "title-village": Wording(
+        N_("标题写的是别的村，文件却放在{village}的文件夹里"),
+        N_("请把文件放回那个村；确实是{village}的，请改正标题"),
+        example="finance/2026-02.csv 第 1 行 | village=溪口村",
+    ),
+    "title-period": Wording(
+        N_("标题写的是「{stated}」，文件名却是{period}"),
+        N_("请核对是哪一期，改正文件名或标题"),
+        example="finance/2026-02.csv 第 1 行 | period=2026年2月 | stated=2026年1月",
+    ),
+    "title-unit": Wording(
+        N_("这一行说金额的单位是{unit}，本表按元公开"),
+        N_("确实是{unit}的，请在每个金额列的列名后面写上「（{unit}）」，程序会换算；是元的，请改正这一行"),
+        example="finance/2026-02.csv 第 1 行 | unit=万元",
     ),
     "header-absent": Wording(
-        N_("第一行不是表头"),
-        N_("请删去上面的标题或空行，使第一行是：{columns}"),
+        N_("找不到表头"),
+        N_("请在数据上面写一行表头：{columns}；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
         example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
     ),
     "header-missing": Wording(
-        N_("缺少「{column}」这一列"),
-        N_("请在表头补上「{column}」"),
+        N_("表头缺少「{column}」"),
+        N_("请补上「{column}」；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
         example="finance/2026-02.csv 第 1 行「日期」 | column=日期",
     ),
-    "header-alias": Wording(
-        N_("「{written}」这一列应叫「{column}」"),
-        N_("请把表头里的「{written}」改为「{column}」"),
-        example="subsidy/2025Q4--elderly.csv 第 1 行「户主姓名」 | column=户主 | written=户主姓名",
+    "header-unit": Wording(
+        N_("「{column}」这一列不按「{unit}」公开"),
+        N_("请照数据字典里的单位改好列名和数字"),
+        example="finance/2026-02.csv 第 1 行「收入」 | column=收入 | unit=亩",
     ),
     "header-duplicate": Wording(
         N_("表头里「{column}」不止一次"),
-        N_("请只保留一列"),
+        N_("请只保留一列；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
         example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
     ),
     "header-unknown": Wording(
         N_("表头第 {position} 列「{column}」不是本表的列"),
-        N_("请删去这一列；本表的列是：{columns}"),
+        N_("请删去，或改成本表的列名：{columns}；要照原表收，请把文件移出仓库，用 cunwu import 导入"),
         example="finance/2026-02.csv 第 1 行「经手人」 | column=经手人 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注 | position=12",
     ),
     "header-personal": Wording(
         N_("第 {position} 列是个人信息，不能放在这里"),
         N_("请把这一整列从表里删掉再提交；已经提交过的，历史里还有，请告诉县里用 cunwu privacy purge 清除"),
         example="finance/2026-02.csv 第 1 行「身份证号」 | position=12",
-    ),
-    "header-order": Wording(
-        N_("列的先后与规定的不同"),
-        N_("请按此顺序：{columns}"),
-        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
     ),
     "rows-missing": Wording(
         N_("只有表头，没有数据"),
@@ -211,7 +209,49 @@ RECORDS: dict[str, Wording] = {
         N_("请检查表尾是否多出了空行；确实这样多的，请按期间分开"),
         example="finance/2026-02.csv 第 100001 行 | limit=100000",
     ),
-    "row-blank": Wording(N_("这一行是空的"), N_("请删去空行"), example="finance/2026-02.csv 第 4 行"),
+    "row-unread": Wording(
+        N_("这一行不是一条完整的记录，也不是能核对的合计"),
+        N_("请补全或删去这一行；是分段或别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
+        example="finance/2026-02.csv 第 4 行",
+    ),
+    "line-unread": Wording(
+        N_("表格外面的这一行写有金额，没有核对，也不会公开"),
+        N_("要公开的，请写进表里的一行或它的备注"),
+        "warning",
+        example="finance/2026-02.csv 第 7 行",
+    ),
+    "total-wrong": Wording(
+        N_("这一行的数和按各行算出的相差 {gap}"),
+        N_("请核对是漏了一行、写错了金额，还是合计没有跟着改；合计行也可以不写"),
+        example="finance/2026-02.csv 第 7 行「收入」 | gap=100.00",
+    ),
+    "book-unnamed": Wording(
+        N_("上一期有几本账（{books}），看不出这张表记的是哪一本"),
+        N_("请加上「{columns}」，每行写明是哪一本"),
+        example="finance/2026-02.csv | books=村集体 银行、村集体 现金 | columns=主体、账户",
+    ),
+    "opening-as-income": Wording(
+        N_("第一笔收入正好等于上一期的结余，看不出是结转还是收入"),
+        N_("是结转的，请把摘要写成「上月结转」，或删去这一行；是收入的，请加上「类别」写明"),
+        example="finance/2026-02.csv 第 2 行「收入」",
+    ),
+    "opening-missing": Wording(
+        N_("不知道期初有多少钱，算不出结余"),
+        N_(
+            "请在最上面加一行，摘要写「上月结转」，写上期初的钱数（没有写 0）；前一期的账缺了或有错的，请先补好"
+        ),
+        example="finance/2026-02.csv 第 2 行",
+    ),
+    "date-ambiguous": Wording(
+        N_("这一列的日期分不清哪个是年、哪个是月、哪个是日"),
+        N_("请把这一列写成年在前的样子，例如 2026-03-04 或 2026/3/4"),
+        example="finance/2026-02.csv 第 4 行「日期」",
+    ),
+    "number-ambiguous": Wording(
+        N_("文件用分号分列，分不清这个数里的点或逗号是小数点还是千分位"),
+        N_("请去掉千分位，写成 1234 或 1.23 这样；或另存为逗号分隔的 CSV"),
+        example="finance/2026-02.csv 第 4 行「收入」",
+    ),
     "row-cells": Wording(
         N_("这一行有 {cells} 格，表头有 {columns} 列"),
         N_("请检查是否多了或少了逗号；内容里有英文逗号的，要用英文引号括起来，或改用中文逗号"),
@@ -263,7 +303,7 @@ RECORDS: dict[str, Wording] = {
     "cell-pattern": Wording(
         N_("「{value}」的写法不合要求"),
         N_("请按规定的样子写{example}"),
-        example="finance/2026-02.csv 第 2 行「序号」 | example=，例如 001 | value=1",
+        example="finance/2026-02.csv 第 2 行「序号」 | example=，例如 001 | value=甲",
     ),
     "cell-number-form": Wording(
         N_("「{value}」不是普通的数字写法"),
@@ -278,7 +318,7 @@ RECORDS: dict[str, Wording] = {
     "cell-formula": Wording(
         N_("内容以「{start}」开头，表格软件会把它当作公式"),
         N_("请去掉开头的这个符号"),
-        example="finance/2026-02.csv 第 5 行「凭证号」 | start=制表符",
+        example="finance/2026-02.csv 第 6 行「摘要」 | start=@",
     ),
     "cell-unseen": Wording(
         N_("内容里有看不见的字符（{character}）"),

@@ -75,7 +75,7 @@ def publish_resource(village_data: VillageData, resource: Resource) -> ResourceF
     content = resource.committed
     if content is None:
         content = csv_for_spreadsheets(csv_bytes(table))
-    elif table.is_completed:
+    elif table.is_completed or table.unstated or table.written is not None:
         has_bom = content.startswith(UTF8_BOM)
         content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
     file = _file_with_digest(f"{folder}{name}.csv", content)

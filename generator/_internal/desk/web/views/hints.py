@@ -91,8 +91,12 @@ _HINTS: Mapping[str, str] = {
         N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里"),
     ),
     **dict.fromkeys(
-        ("file-saved-again", "holidays-unknown", "list-missing", "seal-form", "seal-missing", "seal-stale"),
+        ("holidays-unknown", "list-missing", "seal-form", "seal-missing", "seal-stale"),
         N_("这一处不用改表，请告诉县里"),
+    ),
+    **dict.fromkeys(
+        ("header-absent", "header-duplicate", "header-missing", "header-unknown", "row-unread"),
+        N_("请把原来的表在这里重新交一次"),
     ),
     "header-personal": N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
     "receipt-missing": N_("请在「附票据」里拿掉这一张，重新附上"),

@@ -12,6 +12,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, text_field_of
 from generator._internal.importer.documents.fields.document_dates import is_signers, take_signature
@@ -31,7 +32,6 @@ from generator._internal.importer.documents.statements.statement_rows import (
     statement_rows,
     understand,
 )
-from generator._internal.importer.recognise.identity.title_dates import find_dates
 from generator._internal.messages import _
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex

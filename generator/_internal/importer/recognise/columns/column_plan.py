@@ -18,12 +18,12 @@ from generator._internal.formats.cells.grid import Cell, Grid, column_name
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.importer.recognise.columns.column_contents import ColumnCells
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn, TableBlock
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex
-from generator._internal.importer.recognise.identity.title_dates import find_dates, times_of
 from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.item import Field

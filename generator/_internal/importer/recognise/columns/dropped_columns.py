@@ -15,6 +15,7 @@ from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.header_names import Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import MEASURES, measure_in, money_factor
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
 from generator._internal.importer.recognise.columns.column_contents import Figures
@@ -40,7 +41,6 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     names_money,
 )
 from generator._internal.importer.recognise.columns.twin_columns import are_twins
-from generator._internal.importer.recognise.identity.title_dates import find_dates
 from generator._internal.importer.recognise.layouts.bank_exports import is_bank_export
 from generator._internal.importer.recognise.layouts.voucher_lists import account_named
 from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled

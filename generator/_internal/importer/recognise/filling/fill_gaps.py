@@ -15,6 +15,7 @@ from generator._internal.formats.cells.cell_parser import ParseOptions, read_cel
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
+from generator._internal.formats.cells.title_dates import longest_names
 from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
@@ -22,7 +23,6 @@ from generator._internal.importer.recognise.filling.compute_amounts import compu
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources, fill_categories
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP, group_in_titles
 from generator._internal.importer.recognise.filling.ledger_order import put_in_order
-from generator._internal.importer.recognise.identity.title_dates import longest_names
 from generator._internal.importer.recognise.last_balances import Series, series_columns
 from generator._internal.importer.recognise.meanings.debt_sides import (
     kind_by_side,

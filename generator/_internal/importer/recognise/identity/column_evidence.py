@@ -8,9 +8,9 @@ from string import digits
 
 from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import as_quoted, written_time
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.identity.path_parts import GROUP, read_part
-from generator._internal.importer.recognise.identity.title_dates import as_quoted, written_time
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.split_tables import SheetTable

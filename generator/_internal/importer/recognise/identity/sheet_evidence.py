@@ -13,6 +13,7 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted
+from generator._internal.formats.cells.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.identity.column_evidence import column_conflicts
@@ -21,7 +22,6 @@ from generator._internal.importer.recognise.identity.path_parts import GROUP, Pa
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
 from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
 from generator._internal.importer.recognise.identity.table_identity import foreign_namesake, villages_in
-from generator._internal.importer.recognise.identity.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.importer.recognise.split_tables import SheetTable

@@ -10,7 +10,7 @@ from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.recognise.identity.title_dates import (
+from generator._internal.formats.cells.title_dates import (
     DateMentions,
     as_quoted,
     find_dates,

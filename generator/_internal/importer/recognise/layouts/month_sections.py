@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.identity.title_dates import find_dates
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.rows.row_records import Divider, Record

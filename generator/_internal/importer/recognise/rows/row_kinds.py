@@ -10,7 +10,7 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.formats.cells.row_words import side_by_verb
+from generator._internal.formats.cells.row_words import SIGNATURE, side_by_verb
 from generator._internal.importer.recognise.footers import is_footer
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
@@ -52,10 +52,6 @@ _FOOTER_CELLS = 3
 _LONGEST_NAME = 8
 _EXAMPLE = lazy_regex(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
 _NOTE = lazy_regex(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
-_SIGNATURE = lazy_regex(
-    r".{0,20}(?:盖章|公章|签章|签字)\)?:?|(?:[12][0-9]{3})年[0-9]{1,2}月[0-9]{1,2}日"
-    r"|.{2,20}(?:村|社区|村委会|居委会|委员会|监委会|合作社|人民政府|办事处|小组)"
-)
 _CAPTION = lazy_regex(
     r"(?:[一二三四五六七八九十]{1,2}|[0-9]{1,2})[、.]?(?:[^0-9:]{0,6})(?:收入|支出|开支|部分|情况|补贴|类):?|\((?:[一二三四五六七八九十]{1,2})\)[^0-9:]{1,10}"
 )
@@ -85,7 +81,7 @@ def says_nothing(cells: Sequence[Cell]) -> bool:
 def is_signature(row: Sequence[Cell]) -> bool:
     """Return whether a row is a signature line: an office, its seal or a date."""
     filled = [cell for cell in row if not cell.is_blank]
-    return all(cell.kind is Kind.DAY or _SIGNATURE.fullmatch(normalise_label(cell.text)) for cell in filled)
+    return all(cell.kind is Kind.DAY or SIGNATURE.fullmatch(normalise_label(cell.text)) for cell in filled)
 
 
 def is_total(text: str) -> bool:

@@ -1,0 +1,52 @@
+"""Takes from an item's checks what the reader must know about its rows.
+
+The checks validate their own options later, so one of the wrong shape is passed over here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+
+from generator._internal.model.item import DisclosureItem, RowRules
+
+_COUNTERS = ("序号", "编号", "行次")
+
+
+def with_row_rules(item: DisclosureItem) -> DisclosureItem:
+    """Return a table item with the ``rows`` of its schema set."""
+    if item.is_document:
+        return item
+    checks, key = item.written_checks, item.schema.primary_key
+    cited = {*_words(checks, "continuity", "by"), *_words(checks, "period_balance", "by")}
+    is_counter = len(key) == 1 and key[0] in _COUNTERS and key[0] not in cited and item.things is None
+    category = item.schema.name_of("category") or ""
+    rules = RowRules(
+        counter=key[0] if is_counter else "",
+        has_totals="total" in checks or any(_words(checks, "cross_total", "rules", "total")),
+        accounts=tuple(_words(checks, "running_balance", "by")) if "running_balance" in checks else None,
+        openings=tuple(
+            word
+            for side in ("carried", "opening")
+            for word in _words(checks, "sides", "rules", side, category)
+        ),
+    )
+    return replace(item, schema=replace(item.schema, rows=rules))
+
+
+def as_register(register: DisclosureItem, items: Iterable[DisclosureItem]) -> DisclosureItem:
+    """Return the register, knowing which of ``items`` have months for periods."""
+    names = (name for item in items if item.period_kind == "month" for name in (item.name, item.title))
+    rules = RowRules(has_totals=True, monthly_items=tuple(names))
+    return replace(register, schema=replace(register.schema, rows=rules))
+
+
+def _words(options: object, *path: str) -> Iterator[str]:
+    """Yield the texts at ``path``, going through every list on the way."""
+    if isinstance(options, list | tuple):
+        for option in options:
+            yield from _words(option, *path)
+    elif isinstance(options, Mapping) and path:
+        yield from _words(options.get(path[0]), *path[1:])
+    elif isinstance(options, str) and not path:
+        yield options

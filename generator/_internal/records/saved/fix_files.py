@@ -1,0 +1,49 @@
+"""Finds the canonical form of a county's CSV files, for those who like to store it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.resource import Resource
+from generator._internal.records.csv_file import canonical_csv
+from generator._internal.records.find_files import list_files, walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.source_file import SourceFile
+
+
+def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator[tuple[SourceFile, bytes]]:
+    """Yield each table and register ``below`` these paths that has another form, with its canonical bytes.
+
+    A file that the reader has a finding about is left alone: rewriting it could lose what that is about.
+    """
+    reader = PackageReader(config)
+    for village in walk_county(config).villages:
+        listing = list_files(village, config)
+        files = [
+            file
+            for file in (*listing.files, listing.publications)
+            if file and (not below or any(f"{file.display_path}/".startswith(f"{path}/") for path in below))
+        ]
+        if not files:
+            continue
+        package = reader.read_package(village, listing)
+        schemas = {one.path: one.item.schema for one in package.resources if _can_be_rewritten(one)}
+        if all(finding.place.file != package.publications_path for finding in package.findings):
+            schemas[package.publications_path] = config.catalogue.register.schema
+        for file in files:
+            before, schema = file.read(), schemas.get(file.display_path)
+            if schema is not None and isinstance(before, bytes):
+                after = canonical_csv(before, schema, file.display_path)
+                if after != before:
+                    yield file, after
+
+
+def _can_be_rewritten(resource: Resource) -> bool:
+    if resource.item.is_document or resource.findings or resource.table.written is None:
+        return False
+    # A seal may hold for the file's own spelling alone.
+    return resource.commitment is None or resource.commitment.binds(
+        replace(resource.table, written=None), resource.salt
+    )

@@ -1,0 +1,47 @@
+"""Gives a ledger that names no entity or account the one book that its village keeps."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
+
+
+def with_books(resources: Sequence[Resource]) -> list[Resource]:
+    """Return ``resources``, which are in order of item and period, with their books named.
+
+    Only the ledger before counts, so that a later file never changes a published one.
+    """
+    named = []
+    last: dict[tuple[str, str], Resource] = {}
+    for resource in resources:
+        ledger, key = resource, (resource.item.name, resource.slug)
+        if resource.table.unstated and key in last:
+            ledger = _continued(resource, last[key])
+        if resource.item.schema.rows.accounts and not ledger.is_held_back:
+            last[key] = ledger
+        named.append(ledger)
+    return named
+
+
+def _continued(ledger: Resource, before: Resource) -> Resource:
+    table, by = ledger.table, ledger.item.schema.rows.accounts or ()
+    unnamed = [name for name in by if name in table.unstated]
+    if not unnamed or not set(by) <= before.table.values.keys():
+        return ledger
+    stated = [name for name in by if name not in unnamed]
+    known = dict.fromkeys(zip(before.table.keys(stated), before.table.keys(unnamed), strict=True))
+    books = {
+        key: {rest for own, rest in known if own == key} or {rest for _own, rest in known}
+        for key in set(table.keys(stated))
+    }
+    if any(len(fitting) != 1 for fitting in books.values()):
+        names = "、".join(" ".join(map(str, book)) for book in dict.fromkeys(before.table.keys(by)))
+        finding = Finding.of("book-unnamed", Place(ledger.path), columns="、".join(unnamed), books=names)
+        return replace(ledger, findings=(*ledger.findings, finding))
+    rows = [next(iter(books[key])) for key in table.keys(stated)]
+    filled = dict(zip(unnamed, map(list, zip(*rows, strict=True)), strict=True))
+    table = replace(table, values={**table.values, **filled}, texts={**table.texts, **filled})
+    return replace(ledger, table=table)

@@ -1,0 +1,153 @@
+"""A table is read as it was saved, wherever it has one reading."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from functools import cache
+from random import Random
+
+import pytest
+
+from generator._internal.diff.file_diff import compare_versions
+from generator._internal.model.resource import Resource
+from generator._internal.model.village import Village
+from generator._internal.records.csv_file import canonical_csv, read_csv
+from generator._internal.records.record_path import parse_record_path
+from generator._internal.records.table_reader import TableReader
+from tests.support.counties import ROOT, sample_config, sample_packages
+from tests.support.readers.saving import WAYS, saved
+
+TABLE_ITEMS = [
+    name for name, items in sample_config().catalogue.versions.items() if not items[-1].is_document
+]
+VILLAGE = Village("liushu", "柳树村", "999901201000", "village", "he", "he/liushu", former_names=("杨柳村",))
+HEAD = "日期,摘要,收入,支出\n"
+ROWS = "2026-10-01,上月结转,5000,\n2026-10-08,收承包费,800,\n2026-10-20,修水渠,,320.5\n"
+
+
+@cache
+def tables() -> dict[str, Resource]:
+    resources = (one for package in sample_packages()[1] for one in package.resources)
+    return {one.item.name: one for one in resources if 0 < len(one.table) < 200}
+
+
+def mixes(random: Random) -> list[tuple[str, ...]]:
+    return [*((way,) for way in WAYS), *(tuple(random.sample(WAYS, 7)) for _ in range(4)), WAYS]
+
+
+def ledger(text: str):
+    reader = TableReader(sample_config().catalogue.versions["finance"][-1].schema)
+    table, findings = read_csv(text.encode(), "finance/2026-10.csv", reader, VILLAGE)
+    return table, [(finding.place.line, finding.code) for finding in findings]
+
+
+def values_of(table) -> dict[str, list]:
+    return {name: list(cells) for name, cells in table.values.items()}
+
+
+@pytest.mark.parametrize("item", TABLE_ITEMS)
+def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
+    one, random = tables()[item], Random(item)
+    clean, schema = (ROOT / one.path).read_bytes(), one.item.schema
+    reader, subject = TableReader(schema), parse_record_path(one.path, sample_config())
+    for ways in mixes(random):
+        content = saved(clean, schema, f"{one.village.name}{one.title}", ways, random)
+
+        table, findings = read_csv(content, one.path, reader, one.village)
+
+        assert findings == [], ways
+        assert values_of(table) == values_of(one.table), ways
+        assert not compare_versions(clean, content, subject), ways
+        assert not one.item.is_private or one.commitment.binds(table, one.salt), ways
+        fixed = read_csv(canonical_csv(content, schema, one.path), one.path, reader)[0]
+        assert (values_of(fixed), fixed.written) == (values_of(one.table), None), ways
+
+
+def test_a_register_saved_in_any_way_has_the_same_lines():
+    config, packages = sample_packages()
+    package = max(packages, key=lambda package: len(package.register))
+    random, reader = Random(1), TableReader(config.catalogue.register.schema)
+    subject = parse_record_path(package.publications_path, config)
+    expected = values_of(read_csv(package.register, subject.path, reader)[0])
+    for ways in mixes(random):
+        content = saved(package.register, reader.schema, "公开登记簿", ways, random)
+
+        table, findings = read_csv(content, subject.path, reader)
+
+        assert (findings, values_of(table)) == ([], expected), ways
+        assert not compare_versions(package.register, content, subject), ways
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        HEAD + ROWS,
+        HEAD + ROWS + ",合计,800,320.5\n",
+        HEAD + ROWS + "合 计,,5800,320.5\n",
+        HEAD + ROWS + ",,800,320.5\n",
+        HEAD + ROWS + "2026-10-31,本月合计,800,320.5\n,本年累计,9000,7000\n2026-10-31,本月结余,5479.5,\n",
+        HEAD + ROWS.replace("2026-10-01,上月结转", ",9月底余额"),
+        HEAD + ROWS.replace("2026-10-01,上月结转", "期初余额,"),
+        HEAD + ROWS.replace("2026-10-08", "10月8日"),
+        HEAD + ROWS.replace("2026-10-08", "10/08/26").replace("2026-10-20", "10/20/26"),
+        HEAD + ROWS.replace("2026-10-08", "08/10/2026").replace("2026-10-20", "20/10/2026"),
+        HEAD + ROWS.replace("2026-10-20", HEAD + "2026-10-20"),
+        (HEAD + ROWS).replace(",", "，"),
+        (HEAD + ROWS).replace(",", ";").replace(".5", ",5"),
+        HEAD.replace("收入", "收入（万元）") + ROWS.replace("5000", "0.5").replace("800", "0.08"),
+        "柳河镇杨柳村10月份收支\n填报日期：2026年11月3日\n" + HEAD + ROWS + "制表人：,报账员,审核：,主任\n",
+        "2026年10月农村集体财务收支\n" + HEAD + ROWS + "\n如有疑问请向监委会反映\n",
+    ],
+)
+def test_a_ledger_of_four_columns_has_its_opening_and_its_entries(text: str):
+    table, findings = ledger(text)
+
+    assert findings == []
+    assert [day.day for day in table.column("日期")] == [1, 8, 20]
+    assert table.keys(("序号", "类别", "收入", "支出", "结余")) == [
+        ("001", "上月结转", None, None, 5000),
+        ("002", "未分类", 800, None, None),
+        ("003", "未分类", None, Decimal("320.5"), None),
+    ]
+
+
+@pytest.mark.parametrize("summary", ["电费合计", "上缴结余资金", "工资总额", "收回上年结余"])
+def test_an_entry_that_is_worded_like_a_total_or_a_balance_stays(summary: str):
+    table, findings = ledger(f"{HEAD}{ROWS}2026-10-21,{summary},,320.5\n")
+
+    assert (findings, sum(table.amounts("支出"))) == ([], 641)
+
+
+@pytest.mark.parametrize(
+    ("text", "finding"),
+    [
+        ("收支表\n\n" + HEAD + ROWS.replace("800", "八百"), (5, "cell-type")),
+        (HEAD + ROWS.replace("800", "八百") + ",合计,800,320.5\n", (3, "cell-type")),
+        (HEAD + ROWS.replace("800", "1,800"), (3, "row-cells")),
+        (HEAD + ROWS.replace(",,320.5", ",320.5"), (4, "row-cells")),
+        (HEAD + ROWS.replace("800", "1.800"), (3, "cell-number-form")),
+        (HEAD + ROWS.replace("2026-10-08", "03/04/2026"), (3, "date-ambiguous")),
+        (HEAD + ROWS + ",本月结余,5000,\n", (5, "total-wrong")),
+        (HEAD + ROWS + "制表人：报账员\n2026-10-21,买纸,,5\n", (5, "row-unread")),
+        ("2026-10-02,买纸,,5\n" + HEAD + ROWS, (1, "row-unread")),
+        ("2026年10月1日至10月20日收支\n" + HEAD + ROWS, (1, "title-period")),
+        ("柳河镇桃园村收支\n" + HEAD + ROWS, (1, "title-village")),
+        (HEAD + ROWS + "注：金额单位为万元\n", (5, "title-unit")),
+        ("日期,摘要,类型,金额\n2026-10-08,收承包费,收,800\n", (1, "header-unknown")),
+        ("收入项目,金额,支出项目,金额\n承包费,800,修水渠,320\n", (1, "header-duplicate")),
+    ],
+)
+def test_a_file_without_one_reading_gets_one_finding_at_its_own_line(text: str, finding: tuple[int, str]):
+    assert ledger(text)[1] == [finding]
+
+
+def test_a_seal_does_not_hold_for_a_resaved_list_with_another_name():
+    one = tables()["subsidy"]
+    content = (ROOT / one.path).read_bytes().replace(one.table.column("户主")[0].encode(), "某某甲".encode())
+
+    table, _findings = read_csv(
+        saved(content, one.item.schema, "", WAYS, Random(1)), "", TableReader(one.item.schema)
+    )
+
+    assert len(table) == len(one.table)
+    assert not one.commitment.binds(table, one.salt)
