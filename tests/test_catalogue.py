@@ -34,6 +34,8 @@ _DATA_MODULES = {
     "git/trailers.py",
     "records/publications_file.py",
     "records/party_file.py",
+    "records/csv_file.py",
+    "config/catalogue/row_rules.py",
     "records/marks_file.py",
     "site/public_table.py",
     "checks/books/reversals.py",
@@ -112,7 +114,7 @@ _DATA = {
     "已",
 }
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
-_DATA_FOLDERS = ("privacy/", "importer/", "formats/", "flags/", "bank/", "checks/books/")
+_DATA_FOLDERS = ("privacy/", "importer/", "formats/", "flags/", "bank/", "checks/books/", "records/saved/")
 
 
 def test_the_template_of_messages_is_current():

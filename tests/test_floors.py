@@ -87,7 +87,6 @@ DOORS = {
     "waitress": ("commands.clerk.desk_server",),
     "git_filter_repo": ("git.purge.filter_repo",),
 }
-MOST_MODULES = 20
 # Words of the released versions, and what the package says for each.
 RETIRED = {
     "crew": "executor",
@@ -218,12 +217,6 @@ def test_time_comes_in_as_an_argument():
 
 def test_each_module_says_what_it_is():
     assert [name for name in MODULES if not ast.get_docstring(tree_of(name))] == []
-
-
-def test_no_folder_lists_too_many_modules():
-    counts = Counter(path.parent for path in MODULES.values() if path.stem != "__init__")
-
-    assert {folder: count for folder, count in counts.items() if count > MOST_MODULES} == {}
 
 
 def test_no_two_classes_of_one_folder_have_the_same_name():

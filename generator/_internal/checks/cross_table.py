@@ -114,6 +114,11 @@ class CrossTotal(CrossRule):
 
     def other_sums(self, others: Sequence[Resource], period: Period) -> dict[Series, Decimal] | None:
         """Return the sums of the other item's tables, by ``other_by``; None where they leave out a day."""
+        # A ledger without categories or accounts does not say what belongs to a sum by them.
+        named = (*self.other_by, *self.other_where)
+        others = [
+            one for one in others if not (one.table.unstated and any(map(one.table.has_default, named)))
+        ]
         if self.other_series is not None:
             return self._other_balances(_contiguous_up_to(period.end, others), self.other_series)
         within = [other for other in others if _lies_in(other.period, period)]

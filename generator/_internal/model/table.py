@@ -25,8 +25,9 @@ class Table:
     canonical text, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
     does not have appears in ``values`` alone. A document's header has each cell on a line of its own:
     ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
-    others. In the columns ``unstated`` it leaves cells to their default. ``written`` is None if the file has
-    the canonical form; of a list it keeps the file's own spelling, over which older seals were made.
+    others. In the columns ``unstated`` it leaves cells to their default, or gives no closing
+    balance. ``written`` is None if the file has the canonical form; of a list it keeps the file's own
+    spelling, over which older seals were made.
     """
 
     schema: TableSchema
@@ -53,6 +54,19 @@ class Table:
     def column(self, name: str) -> Sequence[Any]:
         """Return the typed cells of ``name``, top to bottom."""
         return self.values[name]
+
+    def has_default(self, name: str | None) -> bool:
+        """Return whether some cell of a column holds its default, which says that nobody stated it."""
+        return any(
+            f.default and f.name == name and f.default in self.values[f.name] for f in self.schema.fields
+        )
+
+    @property
+    def silent_columns(self) -> tuple[str, ...]:
+        """Return the columns of a short ledger that tell a reader nothing: empty, or only defaults."""
+        fields, openings = self.schema.fields if self.unstated else (), self.schema.rows.openings
+        words = (field for field in fields if field.type == "string" and field.role != "lead")
+        return tuple(f.name for f in words if {None, f.default, *openings}.issuperset(self.values[f.name]))
 
     def amounts(self, name: str) -> list[Decimal]:
         """Return the numbers of ``name``, an empty cell counting as zero."""

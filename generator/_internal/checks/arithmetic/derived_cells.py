@@ -195,7 +195,10 @@ def _completed(resource: Resource, amounts: Amounts) -> Resource:
         if field.is_required:
             findings += _underivable_findings(resource, field, [row for row in found if row not in cells])
         findings += _below_minimum_findings(resource, field, cells)
-    completed = replace(table, values=values, texts=texts, is_completed=True)
+    balance, unstated = table.schema.name_of("balance"), table.unstated
+    if unstated and balance and not table.texts[balance][-1]:
+        unstated |= {balance}
+    completed = replace(table, values=values, texts=texts, is_completed=True, unstated=unstated)
     return replace(resource, table=completed, findings=(*resource.findings, *findings))
 
 

@@ -1,4 +1,4 @@
-"""cunwu check: validates the data files and reports all findings, without writing anything."""
+"""cunwu check: validates the data files and reports all findings; only --fix writes anything."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ from generator._internal.reports.finding_json import finding_as_dict, masked
 from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator._internal.reports.report_formats import REPORTS
+from generator._internal.system.atomic_write import write_atomic
 
 
 @click.command()
@@ -42,6 +43,7 @@ from generator._internal.reports.report_formats import REPORTS
 )
 @output_option
 @click.option("--all", "shows_all", is_flag=True, help=N_("同类的提示也逐条列出"))
+@click.option("--fix", "fixes", is_flag=True, help=N_("先把表改写成规范写法：去掉标题、合计和落款，数据不变"))
 @workers_option
 @click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
 @click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
@@ -59,8 +61,11 @@ def check(
     user: str,
     is_proposed: bool,
     is_desk: bool = False,
+    fixes: bool = False,
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
+    if span is not None and fixes:
+        raise click.UsageError(_("--fix 不能和 --range 一起写"))
     if span is not None:
         found = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
         write_report_parts(
@@ -80,6 +85,8 @@ def check(
     require_readable_head(settings.content)
     day = effective_date(as_of, settings.check_as_of)
     below = _display_paths(paths, root)
+    if fixes:
+        _fix_files(root, below)
     has_all_roots = settings.private_content is None or settings.private_content.is_dir()
     result = check_county(
         root,
@@ -95,6 +102,17 @@ def check(
     write_report_parts(_report_parts(form, findings, summary, shows_all=shows_all), output)
     if findings.errors:
         raise SystemExit(1)
+
+
+def _fix_files(root: Path, below: tuple[str, ...]) -> None:
+    """Write the canonical form of the tables ``below`` these paths, and name each one."""
+    from generator._internal.config.county_config import load_config
+    from generator._internal.records.saved.fix_files import canonical_files
+
+    for file, content in canonical_files(load_config(root, needs_private=False), below):
+        path = Path(file.path)
+        write_atomic(path, content, mode=path.stat().st_mode & 0o777)
+        click.echo(_("已改写成规范写法：{path}").format(path=file.display_path), err=True)
 
 
 def _report_parts(

@@ -44,7 +44,7 @@ class Ledger:
 
     def settle_openings(self, period: Period | None, *, has_balances: bool) -> None:
         """Write each opening balance as records do: dated, with its category, and under the balance."""
-        begun = set()
+        begun: set[tuple[str, ...]] = set()
         for row, account in enumerate(self._accounts):
             role = self.role_of(row)
             is_first = account not in begun and (any(account) or not begun)

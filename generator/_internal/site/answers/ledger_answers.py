@@ -132,6 +132,8 @@ def entity_balances(village_data: VillageData, resources: Sequence[Resource]) ->
 
 def account_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
     """Yield what is left in cash, and what in the bank, at the end of the ledgers of one period."""
+    if any(one.table.has_default(one.table.schema.name_of("account")) for one in resources):
+        return
     closing: dict[str, dict[str, Decimal]] = {}
     for resource in resources:
         by, name_of = (

@@ -123,7 +123,9 @@ class Ledgers:
     ) -> Iterator[AnswerLine]:
         """Yield a line for each payment, which leads to its row."""
         for payment in payments:
-            notes = [payment.day_text, translate_term(payment.entity)]
+            table = payment.resource.table
+            is_named = table.schema.name_of("entity") not in table.unstated
+            notes = [payment.day_text, translate_term(payment.entity) if is_named else ""]
             if has_remarks:
                 notes += (payment.note, decision_on(self.village, payment))
             url = f"{self.village.url}{payment.url}"

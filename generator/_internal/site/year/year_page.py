@@ -20,7 +20,7 @@ from generator._internal.site.answers.time_spans import DEBTS, begun, months_of,
 from generator._internal.site.answers.village_answers import period_lead, year_answers
 from generator._internal.site.answers.year_answers import not_compared, passing_before
 from generator._internal.site.households.comparison_url import comparison_url
-from generator._internal.site.ledger_summary import LedgerSummary, by_period
+from generator._internal.site.ledger_summary import LedgerSummary, by_period, is_classified
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import YUAN, amount, in_unit, month_day, rounded_amount
 from generator._internal.site.renderer import Renderer
@@ -162,7 +162,7 @@ def year_view(
     remarks += moved_remarks(village_data, ledgers[-1])
     is_over = village_data.is_past(date(year.year, 12, 31))
     source = _("{span}的「{item}」。").format(span=span, item=item_title) + (
-        _("自家账户之间转钱不算收支。") if year.has_rows else _("这一年只有汇总的数，没有逐笔的账。")
+        _transfers_note(year) if year.has_rows else _("这一年只有汇总的数，没有逐笔的账。")
     )
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
@@ -219,6 +219,12 @@ def _name(village_data: VillageData) -> str:
     return _("社区这一年") if village_data.village.kind == "community" else _("村里这一年")
 
 
+def _transfers_note(year: LedgerYear) -> str:
+    """Say that transfers are left out, where categories tell them from other entries."""
+    is_known = all(is_classified(summary.resource) for summary in year.summaries)
+    return _("自家账户之间转钱不算收支。") if is_known else ""
+
+
 def _bill_title(year: LedgerYear) -> str:
     return _("{year} 年的账单").format(year=year.year)
 
@@ -228,6 +234,9 @@ def _categories(village_data: VillageData, year: LedgerYear, listing: YearPaymen
         [entry for entry in category_sums(village_data, year.summaries, is_income=side) if entry[1]]
         for side in (True, False)
     )
+    tables = [summary.resource.table for summary in year.summaries]
+    if all(table.schema.name_of("category") in table.silent_columns for table in tables):
+        return
     longest = max((value for _name, value in (*earned, *spent)), default=ZERO)
     if earned:
         finding = _("每收 100 元，有 {share} 元是{category}")

@@ -60,8 +60,8 @@ from generator._internal.site.village.period.receipt_list import (
 from generator._internal.site.village.period.sign_off_lines import (
     sign_off_lines,
 )
-from generator._internal.site.village.period.table_warnings import notes_of
 from generator._internal.site.village.period.unchecked_counts import unchecked_counts
+from generator._internal.site.village.period.table_warnings import notes_of, unchecked_of
 from generator._internal.site.village.thing_links import things_named
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import MonthBill, month_bill
@@ -259,7 +259,7 @@ def period_view(
         things=things_named(village_data, resource),
         later_notices=_later_links(village_data, resource, NOTICE),
         later_meetings=_later_links(village_data, resource, MEETING),
-        unchecked=unchecked_counts(resource) if has_public_table else "",
+        unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
         bill=bill,
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),

@@ -48,7 +48,7 @@ def layout_of(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool
 
 def table_html(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
     total = total_row(resource.item)
-    hidden = hidden_columns(table)
+    hidden = (*hidden_columns(table), *table.silent_columns)
     max_unfolded = (
         MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
     )

@@ -8,6 +8,7 @@ from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC
 from generator._internal.messages.findings.legal_findings import STATUTES
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
+from generator._internal.site.ledger_summary import is_classified
 
 
 def public_warnings(resource: Resource) -> list[Finding]:
@@ -37,6 +38,16 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
     )
     notes = tuple(note_of(resource, finding) for finding in public_warnings(resource))
     return (masked, *notes) if resource.is_masked else notes
+
+
+def unchecked_of(resource: Resource) -> str:
+    """Return what a short ledger gives no means to check."""
+    table, said = resource.table, []
+    if table.schema.name_of("balance") in table.unstated:
+        said.append(_("原表没有写期末结余，这里的结余是按收支算出的。"))
+    if not is_classified(resource) and len(set(table.keys(table.schema.rows.accounts or ()))) > 1:
+        said.append(_("没有写类别的各笔都算作收支，账户之间转的钱也在内。"))
+    return "".join(said)
 
 
 def note_of(resource: Resource, finding: Finding) -> str:
