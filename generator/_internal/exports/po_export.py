@@ -209,7 +209,13 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
 def _of_schema(schema: TableSchema) -> Iterator[str]:
     yield schema.title
     for field in schema.fields:
-        yield from (field.name, field.unit, field.description, *field.constraints.get("enum", ()))
+        yield from (
+            field.name,
+            field.unit,
+            field.description,
+            field.default,
+            *field.constraints.get("enum", ()),
+        )
 
 
 def _of_statutes(config: CountyConfig) -> Iterator[tuple[str, str]]:

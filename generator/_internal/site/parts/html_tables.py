@@ -80,7 +80,7 @@ class TableLayout:
     @classmethod
     def of_filled(cls, table: Table) -> TableLayout:
         """Return the layout for ``table`` without the empty optional columns and the column of receipts."""
-        return cls.of(table.schema, unfilled_columns(table))
+        return cls.of(table.schema, (*unfilled_columns(table), *table.silent_columns))
 
 
 def unfilled_columns(table: Table) -> tuple[str, ...]:

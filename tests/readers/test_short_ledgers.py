@@ -1,0 +1,75 @@
+"""A ledger needs only what its author knows."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from frictionless import Package
+
+from tests.support.cli import cunwu
+from tests.support.counties import county_at, lean, verdict_on, written
+
+JANUARY, FEBRUARY = (f"content/dong/xi/finance/2026-0{month}.csv" for month in (1, 2))
+HEAD = "日期,摘要,收入,支出\n"
+
+
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    county = written(lean(county_at(tmp_path)), JANUARY, f"{HEAD},上月结转,5000,\n1月9日,收承包费,800,\n")
+    (county / FEBRUARY).write_bytes(f"溪口村2月收支\n{HEAD}2026/2/3,修水渠,,300\n".encode("gb18030"))
+    return county
+
+
+def february(root: Path):
+    verdict = verdict_on(root)
+    assert verdict.lines == []
+    return verdict.checked_villages["xi"].package.of_item("finance")[-1].table
+
+
+def test_a_later_month_opens_with_the_balance_before_it(root: Path):
+    assert february(root).column("结余") == [5500]
+
+
+def test_the_suffix_may_be_in_capitals(root: Path):
+    (root / FEBRUARY).rename((root / FEBRUARY).with_suffix(".CSV"))
+
+    assert february(root).column("结余") == [5500]
+
+
+def test_a_ledger_that_names_no_book_continues_the_only_one(root: Path):
+    written(root, JANUARY, "日期,摘要,主体,账户,余额\n2026-01-01,期初,村委会,银行,900\n")
+
+    assert february(root).keys(("主体", "账户", "结余")) == [("村委会", "银行", 600)]
+
+
+@pytest.mark.parametrize(
+    "rows", [",上月结转,5700,\n2026-02-03,修水渠,,300\n", "2026-02-03,修水渠,,300\n,本月结余,5400,\n"]
+)
+def test_a_balance_that_is_written_is_held_against_the_month_before(root: Path, rows: str):
+    assert verdict_on(written(root, FEBRUARY, HEAD + rows)).held_back == [FEBRUARY]
+
+
+def test_only_fix_rewrites_a_file_and_only_one_without_findings(root: Path):
+    wrong = f"{HEAD},上月结转,5000,\n1月9日,收承包费,800,\n注：另有 50 元下月入账\n"
+    before = (written(root, JANUARY, wrong) / FEBRUARY).read_bytes()
+
+    cunwu("check", "--workers", "1", cwd=root)
+    assert (root / FEBRUARY).read_bytes() == before
+    cunwu("check", "--fix", "--workers", "1", cwd=root)
+
+    assert (root / JANUARY).read_text("utf-8") == wrong
+    assert (root / FEBRUARY).read_text("utf-8").splitlines() == [
+        "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
+        "001,2026-02-03,,修水渠,,,,,300.00,,",
+    ]
+
+
+@pytest.mark.slow
+def test_the_page_names_no_account_and_its_download_passes_stock_frictionless(root: Path):
+    assert cunwu("build", "--as-of", "2026-03-10", "--workers", "1", cwd=root).returncode == 0
+
+    page = (root / "site/xi/finance/2026-02/index.html").read_text("utf-8")
+    assert ("5,500.00" in page, "未分账户" in page, page.count("按收支算出")) == (True, False, 1)
+    report = Package(str(root / "site/xi/data/datapackage.json")).validate()
+    assert report.valid, report.flatten(["type", "note"])
