@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 
 import pytest
 from frictionless import Package
 
 from tests.support.cli import cunwu
-from tests.support.counties import county_at, lean, verdict_on, written
+from tests.support.counties import ROOT, county_at, lean, verdict_on, written
 
 JANUARY, FEBRUARY = (f"content/dong/xi/finance/2026-0{month}.csv" for month in (1, 2))
 HEAD = "日期,摘要,收入,支出\n"
@@ -67,6 +68,8 @@ def test_only_fix_rewrites_a_file_and_only_one_without_findings(root: Path):
 
 @pytest.mark.slow
 def test_the_page_names_no_account_and_its_download_passes_stock_frictionless(root: Path):
+    shutil.copy(ROOT / "mkdocs.yml", root)
+    shutil.copytree(ROOT / "site_config/theme", root / "site_config/theme")
     assert cunwu("build", "--as-of", "2026-03-10", "--workers", "1", cwd=root).returncode == 0
 
     page = (root / "site/xi/finance/2026-02/index.html").read_text("utf-8")

@@ -27,8 +27,8 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.records.commitment_file import read_commitment
-from generator._internal.records.full_form import full_form
 from generator._internal.records.csv_file import saved_table
+from generator._internal.records.full_form import full_form
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 

@@ -21,8 +21,8 @@ from generator._internal.config.catalogue.forbidden_columns import (
 from generator._internal.config.catalogue.guides import load_guides
 from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
-from generator._internal.config.catalogue.short_forms import load_short_form, require_short_names
 from generator._internal.config.catalogue.row_rules import as_register, with_row_rules
+from generator._internal.config.catalogue.short_forms import load_short_form, require_short_names
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError

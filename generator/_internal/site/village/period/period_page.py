@@ -60,8 +60,8 @@ from generator._internal.site.village.period.receipt_list import (
 from generator._internal.site.village.period.sign_off_lines import (
     sign_off_lines,
 )
-from generator._internal.site.village.period.unchecked_counts import unchecked_counts
 from generator._internal.site.village.period.table_warnings import notes_of, unchecked_of
+from generator._internal.site.village.period.unchecked_counts import unchecked_counts
 from generator._internal.site.village.thing_links import things_named
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import MonthBill, month_bill
