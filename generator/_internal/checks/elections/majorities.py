@@ -133,7 +133,9 @@ def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Ite
         votes_cast, place = sum(filter(None, answers)), Place(resource.path, line, names["yes"])
         if row["present"] is None:
             if row["members"] is not None and votes_cast > row["members"]:
-                yield Finding.of("votes-exceed", place, present=votes_cast, members=row["members"])
+                stated = " ＋ ".join(names[role] for role in ("yes", "no", "abstained") if row[role])
+                counts = {"less_count": votes_cast, "more": names["members"], "more_count": row["members"]}
+                yield Finding.of("ballots-exceed", place, round=row["body"], less=stated, **counts)
         elif votes_cast > row["present"] or (None not in answers and votes_cast != row["present"]):
             yield Finding.of("votes-split", place, sum=votes_cast, present=row["present"])
         body = BODIES[row["body"]]
