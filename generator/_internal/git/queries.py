@@ -268,10 +268,17 @@ def list_all_blobs(root: Path) -> Iterator[tuple[str, str]]:
 
 def list_named_files(root: Path, commit: str, names: Container[str]) -> Iterator[tuple[str, str]]:
     """Yield path and blob of the files with these names at ``commit``; "" is the staging area."""
+    return (file for file in list_files_at(root, commit) if file[0].rpartition("/")[2] in names)
+
+
+def list_files_at(root: Path, commit: str, *below: str) -> Iterator[tuple[str, str]]:
+    """Yield path and blob of all files at ``commit``, or of those ``below``; "" is the staging area."""
     arguments = ("ls-tree", "-r", "--full-tree", commit) if commit else ("ls-files", "--stage")
-    for entry in _hook_run(root, *arguments, "-z").decode("utf-8", "surrogateescape").split("\0"):
+    for entry in (
+        _hook_run(root, *arguments, "-z", "--", *below).decode("utf-8", "surrogateescape").split("\0")
+    ):
         head, _tab, path = entry.partition("\t")
-        if path.rpartition("/")[2] in names:
+        if path:
             yield path, head.split()[2 if commit else 1]
 
 

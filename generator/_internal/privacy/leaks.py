@@ -9,6 +9,7 @@ from generator._internal.model.finding import Severity
 
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
+PERSON_LIST = "person-list"
 UNUSED = "allowance-unused"
 
 

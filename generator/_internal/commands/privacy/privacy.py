@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -28,7 +29,7 @@ from generator._internal.messages.findings.privacy_findings import (
 )
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
-from generator._internal.privacy.leaks import UNREADABLE, Leak, has_errors
+from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, has_errors
 from generator._internal.privacy.scan.scan_folder import Tally, scan_path
 
 
@@ -186,6 +187,8 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
 def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
+    if leak.kind == PERSON_LIST:
+        hint = hint.replace(_("这个文件"), f"{shlex.quote(leak.file)} ", 1)
     place = Place(leak.file, label=place_of(leak).strip())
     return Finding(leak.kind, place, wording.message, hint, leak.severity)
 

@@ -12,6 +12,10 @@ _NO_NAME = N_(
     "认错了或确需公开的，由负责人写入 site_config/privacy_allow.yaml"
 )
 _MASK = N_("请整列改用同一种写法，或删去这一列")
+MOVE_LIST = N_(
+    "请运行 cunwu import --display 这个文件：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
+    "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
+)
 
 # Every kind of leak: what it is, what to do. Its finding is called private-<kind>.
 KINDS: dict[str, Wording] = {
@@ -43,6 +47,7 @@ KINDS: dict[str, Wording] = {
         N_("名单到期就撤下，说明会一直公开。请不要写是谁，例如改成「一户姓名写错，一户停发」"),
         "warning",
     ),
+    "person-list": Wording(N_("是列有个人的名单，不能进公开的仓库：历史里的姓名到期撤不下"), MOVE_LIST),
     "birth-date": Wording(N_("可能是某人的出生日期"), _CONFIRM, "warning"),
     "gps": Wording(
         N_("照片里记有拍摄地点"), N_("请去掉照片的位置信息后再放入（手机相册的分享选项里可以去掉）")

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from generator._internal.messages.findings.privacy_findings import MOVE_LIST
 from generator._internal.messages.translate import N_, Wording
 
 RENEW_COMMITMENT = N_(
     "请核对名单，在填报台按「去更正」，没有错就原样再交，由审核人签字；"
-    "不要求签字的县，也可以在公开登记簿写一行「更正」，再运行 cunwu privacy seal"
+    "不要求签字的县，也可以运行 cunwu import --display 名单，或 cunwu privacy seal"
 )
 
 RECORDS: dict[str, Wording] = {
@@ -89,7 +90,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "item-must-be-private": Wording(
         N_("「{item}」列有个人姓名，不能放在公开的文件夹里，没有读"),
-        N_("请移到 private_content 指定的文件夹；已提交过的，请联系维护人员清除历史"),
+        MOVE_LIST,
         example="subsidy | item=补贴发放",
     ),
     "item-must-be-public": Wording(
@@ -488,7 +489,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "seal-missing": Wording(
         N_("名单还没有写承诺：公示期满、名单删除以后，就无从证明合计和户数"),
-        N_("请运行 cunwu privacy seal"),
+        N_("请运行 cunwu privacy seal；导入时加 --display，承诺和公示期一次写好"),
         "warning",
         example="subsidy/2025Q4--elderly.csv",
     ),

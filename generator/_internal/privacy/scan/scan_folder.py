@@ -8,7 +8,7 @@ import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
-from functools import lru_cache
+from functools import lru_cache, partial
 from io import FileIO
 from pathlib import Path
 from types import MappingProxyType
@@ -17,11 +17,13 @@ from generator._internal.config.county_config import printable
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import DAMAGED, FORMAT, LINK, Extracted, Limits, unreadable
+from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
-from generator._internal.privacy.leaks import UNREADABLE, Leak
+from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders, is_setup
 from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
 from generator._internal.records.source_file import SourceFile
 
@@ -29,7 +31,6 @@ from generator._internal.records.source_file import SourceFile
 # still published when it is in the wrong folder.
 _GIT_FOLDER = ".git"
 _PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
-SETTINGS = "site_config/county.yaml"
 # Files whose contacts are telephones of offices.
 NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
 # The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
@@ -92,8 +93,19 @@ def scan_path(
         for entry in entries
         if not entry.problem and _name(entry.path) in NAMES and os.access(entry.path, os.R_OK)
     )
+    yield from _misplaced_lists(entries)
     picture_leaks = _scanned_pictures(entries, context, limits, progress)
     yield from _scan(entries, context, tally or Tally(), limits or Limits(), picture_leaks=picture_leaks)
+
+
+def _misplaced_lists(entries: Sequence[_Entry]) -> Iterator[Leak]:
+    def read(entry: _Entry) -> bytes:
+        return Path(entry.path).read_bytes() if not entry.problem and os.access(entry.path, os.R_OK) else b""
+
+    folders = PublicFolders((one.display_path, read(one)) for one in entries if is_setup(one.display_path))
+    for entry in entries:
+        if folders.holds_list(entry.display_path, partial(read, entry)):
+            yield Leak(LeakScanner().shown(entry.display_path), PERSON_LIST, Severity.ERROR)
 
 
 def _scanned_pictures(

@@ -20,6 +20,7 @@ from generator._internal.git.queries import (
     list_all_blobs,
     list_changes,
     list_commits,
+    list_files_at,
     list_messages,
     list_named_files,
     list_refs,
@@ -32,11 +33,11 @@ from generator._internal.model.finding import SetupError, Severity
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.leaks import PERSON_LIST, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, SETTINGS, PublicFolders, is_setup
 from generator._internal.privacy.scan.scan_folder import (
     NAMES,
-    SETTINGS,
     CountyContext,
     Tally,
     read_county_context,
@@ -80,6 +81,7 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     scanner = LeakScanner(read_county_context(versions).offices)
     head = resolve_commit(root, "HEAD")
     roots = _county_context(root, head).roots if head else ()
+    yield from _misplaced_lists(root, changes, head or "")
     yield from _scan_files(
         _Additions(root, changes), scanner, CountyContext(frozenset(), roots), tally or Tally()
     )
@@ -157,6 +159,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
         yield from _scan_files(additions, scanner, context, counts)
         yield from _scan_messages(additions.messages, scanner, "commit", _MESSAGE, additions.is_coming)
 
+    yield from _misplaced_lists(additions.root, additions.changes, commit)
     if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
         if not list(scan(CountyContext(frozenset(), ()), trial)):
@@ -164,6 +167,24 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
             tally.unseen += trial.unseen
             return
     yield from scan(_county_context(additions.root, commit), tally)
+
+
+def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> Iterator[Leak]:
+    """Yield an error for each list of persons among ``changes``, by the schemas at ``commit``."""
+    changes = [change for change in changes if "/" in change.path]
+    if not changes:
+        return
+    files = dict(list_files_at(root, commit, SETTINGS, SCHEMAS))
+    if SETTINGS not in files:  # the county may be a folder of the repository
+        files = dict(list_files_at(root, commit))
+    setup = {path: blob for path, blob in files.items() if is_setup(path)}
+    with BlobReader(root, most=None, in_hook=True) as reader:
+        contents = (content or b"" for content in reader.read_all(setup.values()))
+        folders = PublicFolders(zip(setup, contents, strict=True))
+        for change in changes:
+            if folders.holds_list(change.path, partial(reader.read, change.blob)):
+                name = LeakScanner().shown(printable(change.path))
+                yield Leak(name, PERSON_LIST, Severity.ERROR, where=_location("commit", change.commit))
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:

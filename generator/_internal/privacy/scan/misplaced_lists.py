@@ -1,0 +1,104 @@
+"""Recognises lists of persons among the public records, by their folder or by their headings.
+
+A name beside an amount looks harmless to the detectors. Settings and schemas are read leniently and from
+bytes: a server has no work tree, and a county that cannot be built is scanned all the same.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import lru_cache
+from typing import Any
+
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.text_piece import Limits, Piece, Row
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
+
+SETTINGS, SCHEMAS = "site_config/county.yaml", "schemas/"
+_SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.yaml)")
+_NAME = re.compile(rb"""\bname["']?\s*:\s*["']?([a-z0-9_]+)""")
+_TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".et", ".ods", ".docx")
+_REGISTER = "publications.csv"
+# Hidden files and notes that may lie beside the commitments.
+_NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
+
+
+def is_setup(path: str) -> bool:
+    """Return whether ``path`` may be a county's settings or one of its schemas."""
+    return _SETUP.fullmatch(path) is not None
+
+
+class PublicFolders:
+    """The folders of public records and the items, as the ``setup`` files (path and bytes) state them."""
+
+    def __init__(self, setup: Iterable[tuple[str, bytes]]) -> None:
+        self._roots: list[str] = []
+        self._schemas: dict[str, list[bytes]] = {}
+        for path, content in setup:
+            if path.endswith(SETTINGS):
+                folder = _mapping(content).get("content") or "content"
+                self._roots.append(posixpath.normpath(f"{path.removesuffix(SETTINGS)}{folder}").lower() + "/")
+            elif name := _NAME.search(content):
+                self._schemas.setdefault(name[1].decode(), []).append(content)
+
+    def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:
+        """Return whether the file at ``path`` is a list of persons in a public folder."""
+        path = path.lower()
+        root = next((root for root in self._roots if path.startswith(root)), None)
+        if root is None:
+            return False
+        *folders, name = path.removeprefix(root).split("/")
+        item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), None)
+        if item is None:
+            return name != _REGISTER and name.endswith(_TABLES) and self._has_headings(name, read() or b"")
+        if not self._private_schema(item) or name.endswith(COMMITMENT_SUFFIX):
+            return False
+        return name.endswith(_TABLES) or not name.startswith(_NO_RECORDS)
+
+    def _private_schema(self, item: str) -> Mapping[str, Any]:
+        """Return the newest schema of an item that lists persons; an empty one for any other."""
+        versions = self._schemas[item]
+        if not any(b"private" in content for content in versions):  # every commit waits for the parser
+            return {}
+        newest = max(map(_mapping, versions), key=lambda schema: _disclosure(schema, "valid_from"))
+        return newest if _disclosure(newest, "private") == "true" else {}
+
+    def _has_headings(self, name: str, content: bytes) -> bool:
+        """Return whether a table has what a list calls its persons, and what it calls their amounts."""
+        texts = set(map(normalise_label, _texts(name, content)))
+        return any(
+            all(not texts.isdisjoint(_headings(schema, role)) for role in ("person", "amount"))
+            for schema in map(self._private_schema, self._schemas)
+        )
+
+
+@lru_cache(maxsize=16)
+def _mapping(content: bytes) -> Mapping[str, Any]:
+    value = read_yaml(decode_or_none(content) or "").value
+    return value if isinstance(value, dict) else {}
+
+
+def _disclosure(schema: Mapping[str, Any], key: str) -> str:
+    section = schema.get("disclosure")
+    return str(section.get(key, "")) if isinstance(section, dict) else ""
+
+
+def _headings(schema: Mapping[str, Any], role: str) -> Iterator[str]:
+    for field in schema.get("fields") or ():
+        if isinstance(field, dict) and field.get("role") == role:
+            names = (field.get("name"), *(field.get("aliases") or ()))
+            yield from (normalise_label(str(name)) for name in names)
+
+
+def _texts(name: str, content: bytes) -> Iterator[str]:
+    """Yield the cells of a table; the scan's own reader of text passes over those that hold no number."""
+    if text := decode_or_none(content):
+        yield from re.split(r'[,;"\t\r\n]', text)
+    for extracted in read_file(name, content, Limits()):
+        pieces = extracted.pieces if isinstance(extracted, Row) else (extracted,)
+        yield from (piece.text for piece in pieces if isinstance(piece, Piece))

@@ -1,0 +1,73 @@
+"""A list of persons among the public records is an error wherever the guard looks."""
+
+from __future__ import annotations
+
+import io
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from generator._internal.privacy.scan.scan_folder import scan_path
+from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+from tests.support.git.repositories import Repo
+from tests.support.sample import ROOT
+
+LIST = "序号,姓名,金额\n1,张大山,500\n"
+
+
+def county(folder: Path, below: str = "") -> Repo:
+    repo = Repo(folder / "county")
+    repo.write(f"{below}site_config/county.yaml", "content: content\nprivate_content: lists\n")
+    for name in ("subsidy", "cadre_pay"):
+        repo.write(f"{below}schemas/{name}.yaml", (ROOT / f"schemas/{name}.yaml").read_bytes())
+    repo.commit()
+    return repo
+
+
+def lists_among(leaks) -> list[str]:
+    return [leak.file for leak in leaks if leak.kind == "person-list" and leak.is_error]
+
+
+@pytest.mark.parametrize(
+    ("file", "is_refused"),
+    [
+        ("content/dong/xi/subsidy/2026Q4.csv", True),
+        ("Content/dong/xi/SUBSIDY/2026Q4.CSV", True),
+        ("content/dong/xi/subsidy/old/2026Q4.csv.bak", True),
+        ("content/dong/xi/补贴/名单.csv", True),
+        ("content/名单.txt", True),
+        ("content/dong/xi/subsidy/2026Q4.sealed.yaml", False),
+        ("content/dong/xi/subsidy/.gitkeep", False),
+        ("content/dong/xi/cadre_pay/2026.csv", False),
+        ("lists/dong/xi/subsidy/2026Q4.csv", False),
+    ],
+)
+def test_a_list_is_known_by_its_folder_or_its_headings(tmp_path: Path, file: str, is_refused: bool):
+    repo = county(tmp_path)
+    repo.write(file, LIST.encode("gb18030"))
+    repo.git("add", "--all")
+
+    assert lists_among(scan_staged(repo.root)) == lists_among(scan_path(repo.root)) == [file] * is_refused
+
+
+def test_a_workbook_is_known_by_its_headings(tmp_path: Path):
+    repo, book, content = county(tmp_path), openpyxl.Workbook(), io.BytesIO()
+    for line in LIST.splitlines():
+        book.active.append(line.split(","))
+    book.save(content)
+    repo.write("content/dong/xi/名单.XLSX", content.getvalue())
+
+    assert lists_among(scan_path(repo.root)) == ["content/dong/xi/名单.XLSX"]
+
+
+@pytest.mark.parametrize("below", ["", "anhe/"])
+def test_a_server_finds_a_list_that_a_later_commit_deleted(tmp_path: Path, below: str):
+    repo, file = county(tmp_path, below), f"{below}content/dong/xi/subsidy/2026Q4.csv"
+    path = repo.write(file, LIST)
+    repo.commit()
+    path.unlink()
+    repo.commit()
+    repo.git("clone", "--bare", ".", store := tmp_path / "store.git")
+
+    assert lists_among(scan_range(store, "main~2..main")) == lists_among(scan_history(store)) == [file]
