@@ -52,6 +52,12 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
             "clerk.attach",
             N_("附票据的照片或 PDF：cunwu attach 发票.jpg --village 青石村 --item finance --period 2026-10"),
         ),
+        "register": (
+            "clerk.register",
+            N_(
+                "登记审核、张贴、更正或本期无：cunwu register 青石村 finance 2026-10 --posted-from 2026-11-06"
+            ),
+        ),
         "poster": ("clerk.poster", N_("印张贴页（PDF）：cunwu poster 青石村 2026-09")),
         "sync": ("clerk.sync_county", N_("同步：取回别人的改动，把提交过的记录连同名单、票据送到服务器")),
     },

@@ -113,7 +113,7 @@ def test_the_register_says_no_more_than_the_sheets(place: Path):
         "财务收支,2023-10,1,公开,原表未注明,原表未注明,,,,,",
         "财务收支,2024-03,1,公开,原表未注明,原表未注明,,,,,",
     ]
-    assert "财务收支,2026-09" in section(place, "要补的公开登记")
+    assert "财务收支,2026-09" not in section(place, "要补的公开登记")
 
 
 def test_missing_months_are_named(place: Path):

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from operator import attrgetter
+
 from generator._internal.site.year.ledger_charts import balance_line, flow_chart
-from tests.support.sample import AS_OF
+
+PERIOD_END = attrgetter("period.end")
 
 
 def ledgers(book):
@@ -11,7 +14,7 @@ def ledgers(book):
 
 
 def test_the_line_of_balances_starts_at_zero_and_names_both_its_ends(books):
-    line = balance_line(ledgers(books["qingshi"]), AS_OF)
+    line = balance_line(ledgers(books["qingshi"]), PERIOD_END)
 
     assert (line.first, line.last) == (
         ("2025 年 9 月 30 日", "62.7 万元"),
@@ -24,7 +27,7 @@ def test_the_line_of_balances_starts_at_zero_and_names_both_its_ends(books):
 def test_a_missing_month_breaks_the_line_and_keeps_its_column(books):
     summaries = ledgers(books["shiqiao"])
 
-    assert balance_line(summaries, AS_OF).line.count("M") == 2
+    assert balance_line(summaries, PERIOD_END).line.count("M") == 2
     assert [column.title for column in flow_chart(summaries, "x/").columns if not column.url] == ["2026年2月"]
 
 
@@ -40,4 +43,4 @@ def test_income_and_spending_share_one_scale(books):
 def test_one_month_makes_no_chart(books):
     one = ledgers(books["qingshi"])[:1]
 
-    assert (balance_line(one, AS_OF), flow_chart(one, "x/")) == (None, None)
+    assert (balance_line(one, PERIOD_END), flow_chart(one, "x/")) == (None, None)

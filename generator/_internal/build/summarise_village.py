@@ -63,7 +63,9 @@ def obligation_details(checked_village: CheckedVillage, corrections: int) -> Sum
         late=[_late_record(obligation) for obligation in obligations if obligation.days_late],
         newest=_newest(checked_village),
         undated=sum(
-            one.state is ObligationStatus.UNPOSTED and one.due is not None and one.due.is_binding
+            one.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
+            and one.due is not None
+            and one.due.is_binding
             for one in obligations
         ),
     )

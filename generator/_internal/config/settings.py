@@ -112,6 +112,7 @@ class Settings:
     ``requires_signatures`` means that every new line of the publication log must be signed,
     ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
     main branch must be signed off by a second person's key;
+    ``requires_register`` that every record is to have its review and posting in publications.csv;
     ``doors`` are the items featured on home pages, ``items`` those that villages must disclose (none: all);
     ``has_downloads`` that the portal offers the whole county's records as files for analysis.
     """
@@ -147,6 +148,7 @@ class Settings:
     check_as_of: date | None = None
     root: Path | None = None
     lists_folder: Path | None = None
+    requires_register: bool = True
 
 
 def lists_folder(root: Path) -> Path | None:
@@ -199,6 +201,7 @@ def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
         requires_signatures=is_required(section, "log_signatures"),
         requires_signed_commits=is_required(section, "commit_signatures"),
         requires_sign_off=is_required(section, "sign_off"),
+        requires_register=is_required(section, "register", "required"),
         has_downloads=section.flag("downloads"),
         languages=_languages(section),
         doors=section.texts("doors") or DOORS,
@@ -248,9 +251,9 @@ def _languages(section: Section) -> tuple[str, ...]:
     return codes
 
 
-def is_required(section: Section, key: str) -> bool:
+def is_required(section: Section, key: str, usual: str = "optional") -> bool:
     """Return whether the setting ``key`` is "required" rather than "optional"."""
-    value = section.text(key, "optional")
+    value = section.text(key, usual)
     if value not in ("optional", "required"):
         section.fail(_("只能写 optional 或 required"), key)
     return value == "required"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output, git_text, run_git
@@ -53,3 +54,16 @@ def author_options(root: Path) -> tuple[str, ...]:
         return ()
     name = os.environ.get("GIT_AUTHOR_NAME") or _("县管理员")
     return ("-c", f"user.name={name}", "-c", "user.email=role@desk.invalid")
+
+
+def commit_changed_files(root: Path, paths: Sequence[Path], message: str) -> None:
+    """Commit these files alone, unless they are committed as they are."""
+    if paths and run_git(root, "--literal-pathspecs", "status", "--porcelain", "--", *map(str, paths)):
+        commit_new_files(root, paths, message)
+
+
+def unstage(path: Path) -> bool:
+    """Take a file out of the staging area; return whether a commit has held it."""
+    git = partial(run_git, path.parent, "--literal-pathspecs")
+    git("rm", "--quiet", "--cached", "--force", "--ignore-unmatch", "--", path.name)
+    return bool(git("rev-list", "--max-count=1", "--all", "--", path.name))

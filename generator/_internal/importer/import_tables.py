@@ -137,6 +137,9 @@ def import_tables(
         mappings.answers.of,
         mappings.usual,
         referred=lambda village, item, stem: referred_keys(read_package(village), item, stem),
+        slugs=lambda village, item, period: [
+            stored.slug for stored in read_package(village).of_item(item.name) if stored.period == period
+        ],
     )
     report = ImportReport()
     parsed: list[tuple[str, ParsedTable]] = []

@@ -14,7 +14,7 @@ from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import CheckedVillage, check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.redaction import without_names
-from generator._internal.git.queries import LastCommits
+from generator._internal.git.queries import NO_VERSIONS, LastCommits
 from generator._internal.history.corrections.masked_corrections import without_named_facts
 from generator._internal.history.corrections.published_corrections import read_corrections, read_histories
 from generator._internal.history.corrections.record_corrections import (
@@ -24,7 +24,8 @@ from generator._internal.history.corrections.record_corrections import (
 )
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import with_shown
-from generator._internal.history.timeline import Timeline, VillageHistory
+from generator._internal.history.timeline import NO_TIMELINE, Timeline, VillageHistory
+from generator._internal.history.unfinished_tables import unfinished_tables
 from generator._internal.messages.translate import current_language
 from generator._internal.model.item import CADENCES, DisclosureItem
 from generator._internal.model.period import Period
@@ -83,6 +84,8 @@ class VillageData:
     reconciled: Mapping[str, Reconciled] = field(default_factory=dict)
     # The later days on which a page made so far would read otherwise; copies share it.
     awaited: set[date] = field(default_factory=set, repr=False, compare=False)
+    # The paths of the tables that were handed in before their period was over.
+    unfinished: frozenset[str] = frozenset()
 
     def has_come(self, day: date) -> bool:
         """Return whether it is ``day`` or later. Pages ask here, so that they are built again on that day."""
@@ -100,10 +103,18 @@ class VillageData:
         self.is_past(period.end)
         return period
 
+    def committed_on(self, resource: Resource) -> date | None:
+        """Return the day of a record's last commit, which dates it in a county that needs no register."""
+        last = None if self.config.settings.requires_register else self.versions.of(resource.path)
+        return last.day if last is not None and self.has_come(last.day) else None
+
+    def is_whole(self, resource: Resource) -> bool:
+        """Return whether a table covers its period to the last day."""
+        return self.is_past(resource.period.end) and resource.path not in self.unfinished
+
     def covered_until(self, resource: Resource) -> date | None:
         """Return the last day that a money table covers today."""
-        end = resource.period.end
-        return end if self.is_past(end) else covered_until(resource, self.checked_village.as_of)
+        return resource.period.end if self.is_whole(resource) else covered_until(resource, date.min)
 
     def once(self, compute: Callable[[VillageData, *_Facts], _Result], *facts: *_Facts) -> _Result:
         """Return ``compute(self, *facts)``, computed once for each language; nobody may change the result.
@@ -189,6 +200,7 @@ def village_data(
     versions: LastCommits,
     receipts: Mapping[str, Stored] | None = None,
     corrections: CorrectionHistory = NO_CORRECTIONS,
+    timeline: Timeline = NO_TIMELINE,
 ) -> VillageData:
     """Return the data of a checked village; ``receipts`` are the stored receipts by SHA-256.
 
@@ -210,6 +222,8 @@ def village_data(
         r.path: public_table(r, obligations.get(r.path)) for r in resources if not r.is_held_back
     }
     tables = {path: table for path, table in public_tables.items() if table is not None}
+    # The commits of a demonstration were not made on its days.
+    history = (versions, timeline) if config.settings.as_of is None else (NO_VERSIONS, NO_TIMELINE)
     return VillageData(
         checked_village=checked_village,
         config=config,
@@ -225,6 +239,7 @@ def village_data(
         replies=replies_in(resources, tables),
         things=Things(resources, tables),
         reconciled=reconciled,
+        unfinished=unfinished_tables(checked_village.package, *history),
         guides=guides_in_force(config, checked_village.package.village.kind, checked_village.as_of),
         corrections=_for_readers(corrections, checked_village.package, config),
     )
@@ -277,7 +292,7 @@ def load_village(
             _closed_unless_displayed(obligation, today) for obligation in checked_village.obligations
         )
         checked_village = replace(checked_village, obligations=obligations)
-    loaded = village_data(checked_village, config, versions, stored, corrections)
+    loaded = village_data(checked_village, config, versions, stored, corrections, timeline)
     fingerprint = describe(loaded) if describe is not None else None
     combined = with_shown(corrections, timeline.logged, checked_village, config, fingerprint)
     if combined.entries != corrections.entries:

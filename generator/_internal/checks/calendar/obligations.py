@@ -192,7 +192,9 @@ def _obligation_with_file(
     posted = postings_of(lines, as_of)
     if not posted:
         if not resource.is_held_back:
-            return obligation(ObligationStatus.UNPOSTED)
+            # A list shows its names only on the days that the register gives.
+            is_awaited = config.settings.requires_register or item.is_private
+            return obligation(ObligationStatus.UNPOSTED if is_awaited else ObligationStatus.POSTED)
         if due is None or item.period_kind is None or period.start < config.settings.disclosure_start:
             return obligation(ObligationStatus.HELD)
         state, days = _unpublished_status(due, as_of)
@@ -311,6 +313,7 @@ def calendar_findings(
         elif (
             not obligation.is_posted
             and obligation.resource is not None
+            and (config.settings.requires_register or obligation.item.is_private)
             and not _is_announced(obligation)
             and not _is_archived(obligation, config)
         ):

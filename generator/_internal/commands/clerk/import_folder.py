@@ -99,7 +99,7 @@ class FolderReport:
             if entry is not None and is_registered:
                 self.counts["registered"] += 1
                 self.counts["unstated"] += UNSTATED in entry.cells.values()
-            elif entry is not None:
+            elif entry is not None and entry.is_demanded:
                 self.sections["register"].append(
                     f"{draft.village.folder}/publications.csv  {proposed_line(entry)}"
                 )

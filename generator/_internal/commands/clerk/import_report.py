@@ -307,7 +307,7 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         yield _("{title}：{text}").format(title=title, text=text)
         if table.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=table.register)
-        elif table.entry is not None:
+        elif table.entry is not None and table.entry.is_demanded:
             text = _("请在公开登记簿补一行，写上{missing}：{line}")
             yield "  " + text.format(missing="、".join(table.entry.missing), line=table.register)
 

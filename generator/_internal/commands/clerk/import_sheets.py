@@ -17,6 +17,7 @@ import click
 
 from generator._internal.build.config_cache import load_county
 from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
+from generator._internal.commands.clerk.display_lists import display_lists
 from generator._internal.commands.clerk.import_folder import FolderReport, import_folder
 from generator._internal.commands.clerk.import_report import report_facts, report_findings, report_lines
 from generator._internal.commands.clerk.import_sources import (
@@ -26,6 +27,7 @@ from generator._internal.commands.clerk.import_sources import (
     unread_in,
 )
 from generator._internal.commands.common_options import (
+    DateParam,
     as_of_option,
     effective_date,
     output_option,
@@ -170,6 +172,13 @@ keep_option = click.option(
     help=N_("和疾病、救助、孩子写在一起的姓名改成「某某」"),
 )
 @click.option("--replace", "replaces", is_flag=True, help=N_("已有的内容不同时，换成这一份"))
+@click.option(
+    "--display",
+    "displays",
+    is_flag=True,
+    help=N_("公示列有个人的名单：收进不公开的仓库，写好承诺和公示期；改过的名单也用它"),
+)
+@click.option("--until", type=DateParam(), help=N_("和 --display 一起用：公示到哪一天，默认是规定的天数"))
 @click.option("--dry-run", is_flag=True, help=N_("只说会写什么，不写"))
 @click.option(
     "--mark",
@@ -208,8 +217,12 @@ def import_sheets(
     figures: tuple[str, ...] = (),
     outstanding: str = "",
     masks_names: bool = False,
+    displays: bool = False,
+    until: date | None = None,
 ) -> None:
     """Import ``files`` and print what became of them; exit 1 when anything is an error."""
+    if until is not None and not displays:
+        raise click.UsageError(_("--until 是名单公示的最后一天，请同时写 --display"))
     require_owner(root)
     config, county = load_county(root)
     identity = _given_identity(config, county, item, village, period, slug, sheet)
@@ -234,11 +247,13 @@ def import_sheets(
     day = effective_date(as_of, config.settings.as_of)
     run = DocumentImport(config, county, options, day, LineChoices(left_out, kept))
     # A figure from a passbook is about one table, which the report on a folder would not show.
-    if any(path.is_dir() for path in named_paths) and not figures:
+    if any(path.is_dir() for path in named_paths) and not figures and not displays:
         _import_folders(named_paths, files, run, mark, form, output)
         return
-    report = import_documents(sources, run)
+    report, notes = display_lists(names, run, until) if displays else (import_documents(sources, run), [])
     write_report(_render_report(report, form, is_dry=dry_run), output)
+    for note in notes:
+        click.echo(note, err=form != "text")
     if mark is not None:
         for written in write_annotated(files, report, mark):
             click.echo(_("要改的地方标在 {path}").format(path=written), err=form != "text")

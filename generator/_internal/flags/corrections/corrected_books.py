@@ -22,7 +22,8 @@ class CorrectedBooks(Books):
         super().__init__(checked_village.package, config, checked_village.as_of)
         self.corrections = corrections
         owed = obligations_of(self.package, config, self.as_of) if corrections.entries else ()
-        self.cases = tuple(correction_cases(corrections.entries, owed))
+        online = {} if config.settings.requires_register else corrections.logged
+        self.cases = tuple(correction_cases(corrections.entries, owed, online))
 
     def masked(self, correction: Correction) -> FileChanges:
         """Return the changes of ``correction`` as the page of corrections shows them."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -24,13 +24,20 @@ class CorrectionCase(NamedTuple):
 
 
 def correction_cases(
-    corrections: Sequence[Correction], obligations: Sequence[Obligation]
+    corrections: Sequence[Correction], obligations: Sequence[Obligation], online: Mapping[str, date]
 ) -> Iterator[CorrectionCase]:
-    """Yield the case of each of a village's ``corrections``, which come newest first."""
+    """Yield the case of each of a village's ``corrections``, which come newest first.
+
+    ``online`` gives, by path, the day that stands in for a posting which nobody registered.
+    """
     if not corrections:
         return
     owed = {one.resource.path: one for one in obligations if one.resource is not None}
-    postings = {(o.item.name, o.period, o.resource.slug): o.first_posting for o in obligations if o.resource}
+    first_days = {
+        (o.item.name, o.period, o.resource.slug): o.first_posted_on or online.get(o.resource.path)
+        for o in obligations
+        if o.resource
+    }
     waiting: dict[str, list[Correction]] = {}
     for one in reversed(corrections):
         waiting.setdefault(one.path, []).append(one)
@@ -39,13 +46,13 @@ def correction_cases(
         posting = following = None
         if (obligation := owed.get(correction.path)) and obligation.resource:
             posting = obligation.first_posting
-            following = postings.get(
+            following = first_days.get(
                 (obligation.item.name, obligation.period.following, obligation.resource.slug)
             )
         yield CorrectionCase(
             correction,
-            posting.posted_from if posting else None,
+            posting.posted_from if posting else online.get(correction.path),
             posting.posted_to if posting else None,
-            following.posted_from if following else None,
+            following,
             tuple(waiting[correction.path]),
         )

@@ -170,11 +170,17 @@ def read_corrections(
                 *erasure_corrections(erasures, path, subject, versions, checked_village.as_of),
                 *entries,
             )
+    first_days = {file.path: file.public[0].day for file in published if file.public}
+    if entries and not config.settings.requires_register:
+        # Without a register, only the log says whether a later period was public before a correction.
+        first_days |= {
+            file.resource.path: public[name][0].day for name, file in present.items() if public.get(name)
+        }
     return CorrectionHistory(
         entries,
         has_history=bool(timeline.head),
         is_shallow=timeline.is_shallow,
-        logged={file.path: file.public[0].day for file in published if file.public},
+        logged=first_days,
         # ``verify`` expects every version that the log names, also one that was held back.
         replaced=tuple(
             _replaced_versions(

@@ -2,30 +2,33 @@
 
 The "register" is a village's publications.csv; for "aspects" see ``model.shown_records``. ``register`` is a
 digest of the first publication, and ``declared`` has one for each correction. ``signed`` has the same digests
-without the posting, which the desk fills in later; those of lines that still lack it end in "-".
+without the posting, which the desk fills in later; those of lines that still lack it end in "-". The first
+is "?" while nobody has registered a review that may still come.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from generator._internal.model.resource import Publication, RegisterKind, postings_of
+from generator._internal.model.resource import UNREGISTERED, Publication, RegisterKind, postings_of
 from generator._internal.model.shown_records import aspect_digest, aspects_text
 
-_UNPOSTED = "-"
+_UNPOSTED, _UNREVIEWED = "-", "?"
 
 
-def register_aspects(lines: Sequence[Publication]) -> str:
+def register_aspects(lines: Sequence[Publication], *, is_required: bool = True) -> str:
     """Return the aspects of a data file that come from its ``lines`` in the register."""
     corrections = [line for line in lines if line.kind == RegisterKind.CORRECTED]
     others = [line for line in lines if line.kind != RegisterKind.CORRECTED]
     first = next(iter(postings_of(lines)), None)
+    is_unreviewed = all(line.reviewed_by == UNREGISTERED for line in others) if others else not is_required
+    signed = _UNREVIEWED if is_unreviewed else _without_posting(others)
     return aspects_text(
         posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
         until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
         register=aspect_digest(*map(_sign_off, others), *(line.receipts for line in others if line.receipts)),
         declared="+".join(aspect_digest(_sign_off(line), line.note, line.receipts) for line in corrections),
-        signed="+".join(map(_without_posting, (others, *([line] for line in corrections)))),
+        signed="+".join((signed, *(_without_posting([line]) for line in corrections))),
     )
 
 
@@ -56,8 +59,10 @@ def declared_in(aspects: Mapping[str, str]) -> list[str]:
 
 
 def is_register_changed(before: Mapping[str, str], after: Mapping[str, str]) -> bool:
-    """Return whether the line of the first publication changed, other than by getting its posting."""
+    """Return whether the line of the first publication changed, other than by getting what it lacked."""
     old, new = (aspects.get("signed", "").partition("+")[0] for aspects in (before, after))
+    if old == _UNREVIEWED:
+        return any(before[day] != after.get(day) for day in ("posted", "until") if day in before)
     return before.get("register") != after.get("register") and old != new + _UNPOSTED
 
 

@@ -19,7 +19,7 @@ from generator._internal.history.corrections.correction_kinds import (
     CorrectionKind,
 )
 from generator._internal.messages import _
-from generator._internal.model.resource import Package, Publication, RegisterKind
+from generator._internal.model.resource import UNREGISTERED, Package, Publication, RegisterKind
 from generator._internal.records.record_path import RecordPath, parse_record_path
 
 
@@ -42,9 +42,9 @@ class RegisterLine:
             path=self.path,
             subject=self.subject,
             day=self.day,
-            role=self.line.prepared_by,
+            role=self.line.prepared_by.removeprefix(UNREGISTERED),
             reason=self.line.note,
-            reviewed=self.line.reviewed_by,
+            reviewed=self.line.reviewed_by.removeprefix(UNREGISTERED),
             commit="",
             kind=CorrectionKind.REGISTERED,
             changes=FileChanges(),
@@ -133,7 +133,7 @@ def _with_explanation(correction: Correction, lines: Sequence[Publication]) -> C
     for line in lines:
         if line.note and f"{separator}{line.note}{separator}" not in f"{separator}{reason}{separator}":
             reason = separator.join(filter(None, (reason, line.note)))
-    reviewers = dict.fromkeys(line.reviewed_by for line in lines)
+    reviewers = dict.fromkeys(line.reviewed_by for line in lines if line.reviewed_by != UNREGISTERED)
     is_reviewed = len(lines) >= len(correction.commits) and all(reviewers)
     reviewed = correction.reviewed or (_("、").join(reviewers) if is_reviewed else "")
     return replace(correction, reason=reason, reviewed=reviewed)

@@ -302,6 +302,7 @@ def _write_or_hold_back(table: ImportedTable, run: DocumentImport) -> None:
         return
     if table.entry is not None:
         table.register = register_line_text(table.entry)
+    if table.entry is not None and table.entry.is_demanded:
         display_path = run.config.display_path(register_path(table.draft, run.config))
         table.findings.append(CellFinding(open_finding(table.entry, display_path)))
     if run.options.writes and table.state != ImportState.SAME:

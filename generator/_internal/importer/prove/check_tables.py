@@ -88,6 +88,6 @@ def _register(table: ImportedTable, entry: DraftRegisterLine, config: CountyConf
     table.entry = entry
     table.register = register_line_text(entry)
     table.is_registered = entry.is_complete
-    if not entry.is_complete:
+    if entry.is_demanded and not entry.is_complete:
         display_path = config.display_path(register_path(table.draft, config))
         table.findings.append(CellFinding(open_finding(entry, display_path), table.draft.sheet))

@@ -47,7 +47,7 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
     text = _("未达账项：{reason}").format(reason="；".join(reasons))
     if not reasons or "说明" in entry.missing:
         return entry
-    return replace(entry, cells={**entry.cells, "说明": text})
+    return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)
 
 
 def _compare(table: ImportedTable, index: int, figure: GivenFigure) -> None:

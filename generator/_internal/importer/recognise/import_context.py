@@ -31,7 +31,8 @@ class ImportContext:
     the previous period's closing balances, ``earlier`` an item's existing rows up to a period. ``answers``
     returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
     the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
-    returns the row numbers of a table, named by its stem, that other records point to.
+    returns the row numbers of a table, named by its stem, that other records point to, and ``slugs`` those
+    of the stored files of a period.
     """
 
     directory: CountyIndex
@@ -48,6 +49,7 @@ class ImportContext:
     usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
     rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
     referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda _village, _item, _stem: ()
+    slugs: Callable[[Village, DisclosureItem, Period], Collection[str]] = lambda _village, _item, _period: ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,6 +24,7 @@ from generator._internal.importer.recognise.identity.recognise_item import (
     recognise_item,
 )
 from generator._internal.importer.recognise.identity.sheet_evidence import with_checked_evidence
+from generator._internal.importer.recognise.identity.stated_scheme import with_scheme_columns
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     GivenIdentity,
@@ -125,6 +126,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.findings.append(sheet.reporter.finding(error.code, row, **error_args))
             result.dispositions += classify_cells(grid, rows_of(table), {}, ())
     result.drafts[before:] = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
+    result.dispositions = list(with_scheme_columns(result.dispositions, result.drafts[before:]))
 
 
 def _empty_period(

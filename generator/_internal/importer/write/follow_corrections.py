@@ -200,6 +200,6 @@ def _follow_up_table(
     if is_written and entry is not None and entry.cells["类型"] == RegisterKind.CORRECTED:
         note = following_note(f"{cause.draft.period.title}{cause.draft.item.title}")
         missing = tuple(name for name in entry.missing if name != "说明")
-        table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing)
+        table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing, entry.is_demanded)
         table.register, table.is_registered = register_line_text(table.entry), not missing
     return table

@@ -28,6 +28,8 @@ class DraftRegisterLine:
 
     cells: dict[str, str]
     missing: tuple[str, ...]
+    # Whether the clerk is asked to complete it.
+    is_demanded: bool = True
 
     @property
     def is_complete(self) -> bool:
@@ -84,7 +86,15 @@ def entry_for(
     if existing and not draft.says_nothing:
         # Only a person can give the reason for a correction.
         missing.append("说明")
-    return DraftRegisterLine({column.name: cells.get(column.name, "") for column in columns}, tuple(missing))
+    # Only the register can say 本期无, take it back, or give a list its days of display.
+    is_demanded = (
+        config.settings.requires_register
+        or draft.says_nothing
+        or any(is_standing_nil(line, lines) for line in existing)
+        or (draft.item.is_private and not existing)
+    )
+    ordered = {column.name: cells.get(column.name, "") for column in columns}
+    return DraftRegisterLine(ordered, tuple(missing), is_demanded)
 
 
 def _iso(day: date | None) -> str:

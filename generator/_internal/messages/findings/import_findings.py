@@ -268,7 +268,9 @@ DOCUMENTS: dict[str, Wording] = {
     ),
     "document-differs": Wording(
         N_("{path} 已经有了，内容不同，没有写"),
-        N_("是更正的，加 --replace，并在公开登记簿写明「更正」；是同一天的另一份，用 --slug 起个名"),
+        N_(
+            "是更正的，加 --replace；要求登记的县，再在公开登记簿写明「更正」；是同一天的另一份，用 --slug 起个名"
+        ),
         example="通知.docx | path=content/qingxi/qingshi/notice/2026-10-15.yaml",
     ),
 }
@@ -572,6 +574,15 @@ SHEETS: dict[str, Wording] = {
         N_("是{scheme}的，请把这一处改成这个名字；是另一种的，请单独导入，用 --slug 另起一个名字"),
         example="高龄津贴/第一季度.xlsx | other=残疾人两项补贴 | scheme=高龄津贴",
     ),
+    "sheet-scheme-unknown": Wording(
+        N_("「{name}」不是本县登记过的一种{item}（{known}），网页的标题上不会有这个名字"),
+        N_(
+            "几种混在一起的，请分开导入；是登记过的一种，请照那个名字写；是新的一种，请在 {schema} 的 schemes 里"
+            "加上「代号: 名字」。名字是表里一列的，也可以加 --map 表头=备注，写在每一行上"
+        ),
+        "warning",
+        example="名单.csv | item=补贴发放 | known=高龄津贴 | name=农机购置补贴 | schema=schemas/subsidy.yaml",
+    ),
     "sheet-words-unknown": Wording(
         N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),
         N_("是的，加 --map 标题:{words}=照收，写着同样的字的表都照收；不是的，请挪走"),
@@ -771,7 +782,7 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-differs": Wording(
         N_("{path} 已经有了，内容不同：多 {added} 行，少 {removed} 行，改 {changed} 行，没有写"),
-        N_("请核对下面列出的不同；确实要换的，加 --replace，并在公开登记簿写明「更正」"),
+        N_("请核对下面列出的不同；确实要换的，加 --replace；要求登记的县，再在公开登记簿写明「更正」"),
         example="finance/2026-03.csv | added=0 | changed=1 | path=content/qingxi/qingshi/finance/2026-03.csv | removed=0",
     ),
     **CONSEQUENCES,

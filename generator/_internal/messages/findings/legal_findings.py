@@ -215,7 +215,7 @@ STATUTES: dict[str, Wording] = {
     ),
     "publication-missing": Wording(
         N_("{item} {period}没有张贴登记"),
-        N_("请在公开登记簿补上审核和张贴日期"),
+        N_("请在公开登记簿补上审核和张贴日期：用填报台，或 cunwu register"),
         "warning",
         example="finance/2026-01.csv | item=财务收支 | period=2026年1月",
     ),

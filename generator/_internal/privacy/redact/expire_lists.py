@@ -51,14 +51,15 @@ def commit_to_lists(
     for village in county.villages:
         for resource in package_reader.read_package(village).resources:
             if resource.item.is_private and not resource.is_forgotten and not resource.is_held_back:
-                committed = _write_commitment(config, village, resource, new_salt)
+                committed = write_commitment(config, village, resource, new_salt)
                 if committed is not None:
                     yield committed
 
 
-def _write_commitment(
+def write_commitment(
     config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
 ) -> CommittedList | None:
+    """Write the commitment to one list, and its salt if it has none; None where the present one matches."""
     if (
         resource.commitment is not None
         and resource.salt

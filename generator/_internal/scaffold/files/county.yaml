@@ -15,6 +15,8 @@ disclosure_start: "@start@"
 # site_url: https://cunwu.example.gov.cn/
 # 没有省级规定时，页面上写「建议公开日」：期末后多少天。
 suggested_days: "15"
+# 每份记录要不要登记谁审核、哪天张贴（cunwu register 或填报台）。要就写 required，没有登记的会提醒。
+register: optional
 # 公开要不要第二个人用密钥签名审核；每个提交、每条公开日志要不要签名。要就写 required。
 sign_off: optional
 commit_signatures: optional

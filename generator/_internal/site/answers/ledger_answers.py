@@ -32,6 +32,7 @@ from generator._internal.site.answers.time_spans import (
     previous,
     source_of,
 )
+from generator._internal.site.ledger_summary import covered_until
 from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import (
@@ -44,6 +45,10 @@ _CASH = N_("现金")
 
 
 def _last_day(village_data: VillageData, resources: Sequence[Resource]) -> date | None:
+    # One book that was finished does not finish the others.
+    short = [one for one in resources if not village_data.is_whole(one)]
+    if 0 < len(short) < len(resources):
+        return max(filter(None, (covered_until(one, date.min) for one in resources)), default=None)
     return max(filter(None, map(village_data.covered_until, resources)), default=None)
 
 

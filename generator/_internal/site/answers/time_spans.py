@@ -56,7 +56,21 @@ def year_span(village_data: VillageData, resources: Sequence[Resource]) -> str:
         span = _("{year} 年 {months}").format(year=last.end.year, months=months_text(months))
     if not village_data.is_past(last.end):
         return _("{span}（最后一期还没有过完）").format(span=span)
+    if not village_data.is_whole(resources[-1]):
+        return _recorded_until(village_data, span, resources[-1])
     return span
+
+
+def _recorded_until(village_data: VillageData, span: str, resource: Resource) -> str:
+    last = village_data.covered_until(resource) or resource.period.start
+    return _("{period}（记到 {day}）").format(period=span, day=day(last))
+
+
+def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> Iterator[str]:
+    """Yield a remark on the tables before the last that stop short of their period's end."""
+    short = [one for one in counted[:-1] if one.path in village_data.unfinished]
+    if spans := [_recorded_until(village_data, one.period.title, one) for one in short]:
+        yield _("{months}的表是期末以前交的。").format(months=_("、").join(spans))
 
 
 def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator[str]:

@@ -38,6 +38,7 @@ from generator._internal.site.answers.time_spans import (
     later_gaps,
     months_of,
     months_text,
+    unfinished_gaps,
     year_gaps,
     year_span,
 )
@@ -60,7 +61,7 @@ def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[A
         months = months_of([period])
         own = [one for one in counted if months_of([one.period]) < months]
         is_whole = months_of(one.period for one in own) - months_of(one.period for one in held) == months
-        if is_whole and village_data.is_past(period.end) and period not in stated:
+        if is_whole and all(map(village_data.is_whole, own)) and period not in stated:
             source = _("{period} {what}").format(period=period.title, what=translate_term(own[-1].item.title))
             url, remarks = village_data.item_url(item), tuple(remarks_on(village_data, own, is_year=True))
             base = Answer(
@@ -74,7 +75,11 @@ def year_remarks(
     village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
 ) -> list[str]:
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
-    gaps = (*year_gaps(counted, held), *later_gaps(village_data, counted, held))
+    gaps = (
+        *year_gaps(counted, held),
+        *unfinished_gaps(village_data, counted),
+        *later_gaps(village_data, counted, held),
+    )
     return list(dict.fromkeys((*gaps, *remarks_on(village_data, counted, is_year=True))))
 
 

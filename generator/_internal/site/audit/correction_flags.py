@@ -28,7 +28,10 @@ def flag_rules() -> dict[str, tuple[str, str]]:
 def correction_facts(village_data: VillageData, *, is_complete: bool = False) -> list[FlaggedCorrection]:
     """Return a village's corrections that have a flag; if ``is_complete``, the others too."""
     flagged = []
-    for case in correction_cases(village_data.corrections.entries, village_data.checked_village.obligations):
+    online = {} if village_data.config.settings.requires_register else village_data.corrections.logged
+    for case in correction_cases(
+        village_data.corrections.entries, village_data.checked_village.obligations, online
+    ):
         correction, flags = case.correction, [kind.key for kind in CORRECTION_FLAGS if kind().marks(case)]
         if flags or is_complete:
             view = correction_view(village_data, correction, _FIRST_ROWS)

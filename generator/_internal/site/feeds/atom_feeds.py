@@ -128,6 +128,8 @@ def _entry_of(village_data: VillageData, resource: Resource, page: Page) -> tupl
     corrected = village_data.corrections.of(resource.path)
     days = [publication.posted_from for publication in publications if publication.posted_from is not None]
     posted = [day for day in days if day <= as_of]
+    if not posted and (committed := village_data.committed_on(resource)):
+        posted = [committed]
     # An unregistered record is dated to the first day of its period, which is never in the future.
     published = (posted[0] if posted else resource.period.start).isoformat()
     changed = [*posted, *(correction.since for correction in corrected if correction.since <= as_of)]

@@ -9,6 +9,7 @@ from enum import StrEnum
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.diff.redaction import redact_text
 from generator._internal.messages import N_, _, ngettext
+from generator._internal.model.resource import ONLINE
 from generator._internal.site.parts.number_text import day, day_beside
 
 
@@ -106,6 +107,9 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
     posted = _("已在网上公开，没有张贴登记")
     if obligation.state is ObligationStatus.HELD:
         posted = _("更正前不在网上公布")
-    elif obligation.first_posted_on is not None:
-        posted = _("{day}张贴").format(day=day(obligation.first_posted_on))
+    elif (line := obligation.first_posting) is not None:
+        wording = _("{day}起网上公示") if line.location == ONLINE else _("{day}张贴")
+        posted = wording.format(day=day(line.posted_from))
+    elif obligation.state is ObligationStatus.POSTED:
+        posted = _("已在网上公开")
     return posted + (ngettext(" · 更正 {count} 次", times).format(count=times) if times else "")

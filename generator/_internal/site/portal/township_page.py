@@ -20,7 +20,7 @@ from generator._internal.reports.village_summaries import LateRecord, NewestBook
 from generator._internal.site.answers.ledger_answers import month_remarks
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
-from generator._internal.site.ledger_summary import by_period, covered_until
+from generator._internal.site.ledger_summary import by_period
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.number_text import day, rounded_amount
 from generator._internal.site.renderer import Renderer
@@ -63,7 +63,7 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
     for summary in by_period(summaries)[-1:]:
         period = summary.resource.period
         if is_in_money(summary):
-            until = str(covered_until(summary.resource, village_data.checked_village.as_of) or "")
+            until = str(village_data.covered_until(summary.resource) or "")
             left_out = str(sum(left_out_accounts(village_data, summary.resource).values(), ZERO) or "")
             is_partial = any(one.period == period and one.is_held_back for one in resources)
             is_outdated = any(one.period > period and one.is_held_back for one in resources)

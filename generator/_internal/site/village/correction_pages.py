@@ -36,6 +36,7 @@ from generator._internal.history.corrections.correction_phrases import (
 from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.history.corrections.record_corrections import Correction, kind_titles
 from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import ONLINE
 from generator._internal.model.shown_records import REPLACED_VERSIONS
 from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.records.record_path import parse_record_path
@@ -99,7 +100,8 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
     if not corrections:
         return None
     obligation = village_data.obligations.get(path)
-    posted = obligation.first_posted_on if obligation is not None else None
+    line = obligation.first_posting if obligation is not None else None
+    posted = line.posted_from if line is not None and line.location != ONLINE else None
     logged = village_data.corrections.logged.get(path)
     if logged is not None and (posted is None or logged <= posted):
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))

@@ -43,7 +43,7 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     summaries = [village_data.summaries[one.path] for one in resources if one.path in village_data.summaries]
     return HomeMoney(
         balance=answers["balance"],
-        line=balance_line(summaries, village_data.checked_village.as_of),
+        line=balance_line(summaries, village_data.covered_until),
         flows=recent_flows(village_data, ledger, summaries),
         largest=answers.get("largest"),
         debt=_debt(village_data),

@@ -14,7 +14,7 @@ from generator._internal.checks.arithmetic.totals import Total, total_row
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.resource import UNREGISTERED, Publication, Resource
 from generator._internal.model.spoken_references import reference_of
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
@@ -207,8 +207,8 @@ def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     reviewed = f"{line.reviewed_by} {day(line.reviewed_on)}".strip() if line else ""
     start = day(line.posted_from) if line else ""
     end = day(line.posted_to) if line else ""
-    yield Signature(_("编制"), prepared, _("签字"))
-    yield Signature(_("审核"), reviewed, _("签字"))
+    yield Signature(_("编制"), prepared.removeprefix(UNREGISTERED), _("签字"))
+    yield Signature(_("审核"), reviewed.removeprefix(UNREGISTERED), _("签字"))
     yield Signature(_("张贴起"), start, _("张贴人签字"))
     yield Signature(_("张贴止"), end, _("揭下人签字"))
 

@@ -102,7 +102,7 @@ class ShownAspects:
 
     def _record(self, village_data: VillageData, resource: Resource, lines: Sequence[Publication]) -> str:
         obligation = village_data.obligations.get(resource.path)
-        register = register_aspects(lines)
+        register = register_aspects(lines, is_required=village_data.config.settings.requires_register)
         if resource.is_held_back:
             newly = "yes" if is_newly_refused(resource, village_data.config.catalogue) else ""
             held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource), newly=newly)

@@ -5,7 +5,7 @@ The macros ``plots.line`` and ``plots.columns`` draw them. All entities are adde
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby, pairwise
@@ -14,9 +14,10 @@ from typing import NamedTuple
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period, month_name
+from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.remarks.caveats import partial_periods
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_period, covered_until
+from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_period
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.entry_remarks import passing_remarks
@@ -135,7 +136,9 @@ def periods_of(summaries: Sequence[LedgerSummary]) -> list[tuple[Period, LedgerS
     return recent
 
 
-def balance_line(summaries: Sequence[LedgerSummary], as_of: date) -> BalanceLine | None:
+def balance_line(
+    summaries: Sequence[LedgerSummary], covered_until: Callable[[Resource], date | None]
+) -> BalanceLine | None:
     """Return the line of one ledger's newest balances; ``summaries`` are oldest first.
 
     None for fewer than two periods, and for a ledger that counts no money.
@@ -157,7 +160,7 @@ def balance_line(summaries: Sequence[LedgerSummary], as_of: date) -> BalanceLine
     runs = [[point for point in run if point] for is_stated, run in groupby(points, bool) if is_stated]
     paths = [" ".join(f"{x},{y}" for x, y in run) for run in runs]
     since = day(known[0].resource.period.start - timedelta(days=1))
-    until = day(covered_until(known[-1].resource, as_of)) or known[-1].resource.period.title
+    until = day(covered_until(known[-1].resource)) or known[-1].resource.period.title
     return BalanceLine(
         title=_("每月底账上的钱") if periods[-1][0].kind == "month" else _("每期末账上的钱"),
         finding=_comparison(known, since),

@@ -33,7 +33,7 @@ def ledger_history(village_data: VillageData, item: str) -> LedgerHistory | None
     if not all(map(is_in_money, known)) or any(r.slug and r.item.schemes for r in resources):
         return None
     summaries = [summary for _period, summary in periods_of(known) if summary is not None]
-    line = balance_line(summaries, village_data.checked_village.as_of)
+    line = balance_line(summaries, village_data.covered_until)
     flows = recent_flows(village_data, item, summaries)
     if line is None and flows is None:
         return None

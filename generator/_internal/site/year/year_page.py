@@ -343,7 +343,7 @@ def _files(year: LedgerYear, periods: set[tuple[int, int]]) -> list[Resource]:
 
 def _whole_periods(village_data: VillageData, year: LedgerYear) -> set[tuple[int, int]]:
     """Return the periods that are over and of which nothing is held back."""
-    over = {_months(s.resource.period) for s in year.summaries if village_data.is_past(s.resource.period.end)}
+    over = {_months(s.resource.period) for s in year.summaries if village_data.is_whole(s.resource)}
     return over - {_months(resource.period) for resource in year.held_back}
 
 

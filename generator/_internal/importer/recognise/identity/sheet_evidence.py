@@ -21,6 +21,7 @@ from generator._internal.importer.recognise.identity.other_books import VOID, ot
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
 from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
+from generator._internal.importer.recognise.identity.stated_scheme import with_stated_scheme
 from generator._internal.importer.recognise.identity.table_identity import foreign_namesake, villages_in
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
@@ -61,7 +62,8 @@ def with_checked_evidence(
 ) -> list[ParsedTable]:
     """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
     sheet, checked = _Sheet(grid, drafts, context), []
-    for draft, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
+    for unnamed, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
+        draft = with_stated_scheme(unnamed, texts, context)
         checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
         found = [*draft.findings, *filter(None, firsts)]

@@ -208,12 +208,12 @@ class RuleFigures:
             last_day = max(village.once(table_day, one).day for one in self.tables)
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
-        if time == "end" and village.is_past(period.end):
+        if time == "end" and village.is_whole(resource):
             span = _("到 {day}").format(day=day(period.end))
         elif time == "to_date":
             # A row's figures run from its start, but a table need not list all that there ever was.
             span = (_("截至 {span}的记录") if self.rule.each else _("{span}的表里")).format(span=span)
-        elif time != "record" and village.has_come(period.start) and not village.is_past(period.end):
+        elif time != "record" and village.has_come(period.start) and not village.is_whole(resource):
             last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
             is_dated = last is not None and period.start <= last and village.has_come(last)
             wording = _("{period}（记到 {day}）") if is_dated else _("{period}（还没有过完）")

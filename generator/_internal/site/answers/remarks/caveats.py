@@ -149,7 +149,11 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
 def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequence[Resource]) -> bool:
     """Return whether the tables of two periods are whole, beyond doubt, and of the same entities."""
     return entities_of(now) == entities_of(before) and all(
-        own and is_complete(village_data, own) and not any(_caveats(village_data, own)) and not _doubts(own)
+        own
+        and village_data.unfinished.isdisjoint(one.path for one in own)
+        and is_complete(village_data, own)
+        and not any(_caveats(village_data, own))
+        and not _doubts(own)
         for own in (now, before)
     )
 

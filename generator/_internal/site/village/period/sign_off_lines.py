@@ -7,7 +7,7 @@ from datetime import date
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import cached_per_language
-from generator._internal.model.resource import UNSTATED, postings_of
+from generator._internal.model.resource import ONLINE, UNREGISTERED, UNSTATED, postings_of
 from generator._internal.site.parts.number_text import day
 
 
@@ -34,9 +34,13 @@ def _sign_off_lines(
     posted_to: date | None,
     location: str,
 ) -> tuple[str, ...]:
-    phrases = [] if prepared_by == UNSTATED else [_("{role}编制").format(role=translate_term(prepared_by))]
+    phrases = []
+    if prepared_by not in (UNSTATED, UNREGISTERED):
+        phrases.append(_("{role}编制").format(role=translate_term(prepared_by)))
     if reviewed_by == UNSTATED:
         phrases.append(_("补录的旧表，原表没有写谁审核"))
+    elif reviewed_by == UNREGISTERED:
+        phrases.append(_("没有登记审核"))
     else:
         phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
     if posted_from is not None:
@@ -46,6 +50,8 @@ def _sign_off_lines(
 
 def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
     """Return when and where something is posted."""
+    if location == ONLINE and posted_to is not None:
+        return _("{start}至 {end}网上公示").format(start=day(posted_from), end=day(posted_to))
     posted = _("{start}张贴").format(start=day(posted_from))
     if posted_to is not None:
         posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))

@@ -1,0 +1,126 @@
+"""cunwu import --display: takes lists of persons from a clerk's files to where one commit publishes them."""
+
+from __future__ import annotations
+
+import secrets
+import shutil
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from itertools import count
+from pathlib import Path
+
+import click
+
+from generator._internal.config.county_config import CountyConfig, mask_digits, printable
+from generator._internal.git.init_repository import commit_changed_files, unstage
+from generator._internal.git.remote.remotes import repository_root
+from generator._internal.importer.documents.import_documents import DocumentImport
+from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.import_tables import import_tables
+from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.register.edit_register import StatementError
+from generator._internal.importer.register.plan_display import plan_displays
+from generator._internal.importer.write.write_tables import write_tables
+from generator._internal.messages import _
+from generator._internal.model.resource import postings_of
+from generator._internal.privacy.redact.expire_lists import write_commitment
+from generator._internal.privacy.scan.private_folders import require_private_root
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.source_file import SALT_SUFFIX, read_bytes
+from generator._internal.system.atomic_write import write_atomic
+
+_SALT_BYTES = 32
+
+
+def display_lists(
+    names: Mapping[Path, str], run: DocumentImport, until: date | None
+) -> tuple[ImportReport, list[str]]:
+    """Import, seal and register the lists in the files ``names``; return the report and what else to say.
+
+    Nothing is written or moved unless all of them are sound.
+    """
+    config = run.config
+    if config.settings.requires_sign_off:
+        raise click.UsageError(_("本县的名单要由审核人签字：请把文件移到仓库外面，在填报台交"))
+    require_private_root(config)
+    identities = {printable(name): _identity_of(path, run) for path, name in names.items()}
+    options = replace(run.options, files=identities, replaces=True, writes=False)
+    sources = ((name, read_bytes(str(path), name)) for path, name in names.items())
+    report = import_tables(sources, config, options, run.as_of, run.county)
+    if other := next((table.draft.item for table in report.placed if not table.draft.item.is_private), None):
+        raise click.UsageError(
+            _("「{item}」不是列有个人的名单，导入时不用加 --display").format(item=other.title)
+        )
+    try:
+        registers = plan_displays(report, config, today=run.as_of, until=until, replaces=run.options.replaces)
+    except StatementError as error:
+        raise click.UsageError(str(error)) from None
+    if report.has_errors or not run.options.writes:
+        return report, []
+    for path, content in registers.items():
+        write_atomic(path, content)
+    write_tables(report, config)
+    notes = [_seal(table, run) for table in report.placed]
+    lists = [table.target.path for table in report.placed]
+    _commit_private([*lists, *(path.with_suffix(SALT_SUFFIX) for path in lists), *report.confirmed], config)
+    return report, [*notes, *(note for path in names for note in _move_out(path, config))]
+
+
+def _identity_of(path: Path, run: DocumentImport) -> GivenIdentity:
+    """Return what the options say of a file, completed by the folders of a village and an item above it."""
+    asked, folder = run.options.asked, path.absolute().parent
+    above, item = f"{folder.as_posix().lower()}/", folder.name.lower()
+    village = next((one for one in run.county.villages if f"/{one.folder}/" in above), None)
+    is_item = village is not None and item in run.config.catalogue.versions
+    return replace(asked, village=asked.village or village, item=asked.item or (item if is_item else ""))
+
+
+def _seal(table: ImportedTable, run: DocumentImport) -> str:
+    """Write the commitment to a stored list, and return on which days its names are shown."""
+    draft = table.draft
+    package = PackageReader(run.config).read_package(draft.village)
+    resource = next(one for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+    write_commitment(run.config, draft.village, resource, lambda: secrets.token_hex(_SALT_BYTES))
+    lines = (line for line in package.publications if (line.item, line.stem) == (draft.item.name, draft.stem))
+    display = postings_of(lines)[-1]
+    text = _("{title}：承诺已写好，姓名从 {start} 显示到 {end}。照常 git add --all、提交、推送即可")
+    if display.posted_to is not None and display.posted_to < run.as_of:
+        text = _("{title}：承诺已写好。公示期到 {end} 已满，网上只有合计；要再公示，加 --until 日期")
+    return text.format(
+        title=f"{draft.village.name} {resource.title}", start=display.posted_from, end=display.posted_to
+    )
+
+
+def _commit_private(paths: Sequence[Path], config: CountyConfig) -> None:
+    """Commit those of ``paths`` that lie in the lists' own repository; the next push carries them along."""
+    private = config.settings.private_content
+    top = repository_root(private) if private is not None and private.is_dir() else None
+    if top is not None and top != repository_root(config.root):
+        own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
+        commit_changed_files(top, own, _("收下名单"))
+
+
+def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:
+    """Move a clerk's file out of the public repository; it is kept, as it may hold more than was imported."""
+    path, private = path.parent.resolve() / path.name, config.settings.private_content
+    repository = repository_root(config.settings.content)
+    top = repository or config.root
+    if not path.is_relative_to(top) or (private is not None and path.is_relative_to(private.resolve())):
+        return
+    was_committed = repository is not None and unstage(path)
+    originals, below = top.with_name(f"{top.name}-originals"), path.relative_to(top)
+    target = next(free for number in count(1) if not (free := originals / str(number) / below).exists())
+    originals.mkdir(mode=0o700, exist_ok=True)
+    target.parent.mkdir(parents=True, exist_ok=True)
+    shutil.move(path, target)
+    with suppress(OSError):  # it goes only if it is empty: Subsidy/ would be reported as an unknown item
+        path.parent.rmdir()
+    shown = printable(str(target.with_name(mask_digits(target.name))))
+    yield _("原来的文件不能留在公开的仓库里，移到了 {path}；不再用的，请删去").format(path=shown)
+    if was_committed:
+        yield _(
+            "它已经提交过，历史里还有姓名。还没有推送的，请先用 git reset --soft 退回那次提交以前，再提交；"
+            "推送过的，请管理员用 cunwu privacy purge --file 清除"
+        )

@@ -1,0 +1,106 @@
+"""cunwu register: writes a record's review, posting, correction or 本期无 into publications.csv."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import click
+
+from generator._internal.checks.calendar.obligations import nil_lines
+from generator._internal.commands.arguments import (
+    require_applicable,
+    resolve_item,
+    resolve_stem,
+    resolve_village,
+)
+from generator._internal.commands.common_options import DateParam, root_option
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.register.edit_register import Statement, StatementError, with_statement
+from generator._internal.messages import N_, _
+from generator._internal.model.period import stem_of
+from generator._internal.model.resource import Package, RegisterKind
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.programs.server_user import require_owner
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.system.atomic_write import write_atomic
+
+
+@click.command()
+@click.argument("village")
+@click.argument("item")
+@click.argument("period")
+@root_option
+@click.option("--prepared-by", default="", help=N_("谁编制的，写职务，例如 报账员"))
+@click.option("--reviewed-by", default="", help=N_("谁审核的，例如 村务监督委员会"))
+@click.option("--reviewed-on", type=DateParam(), help=N_("哪一天审核的"))
+@click.option("--posted-from", type=DateParam(), help=N_("从哪一天起张贴"))
+@click.option("--posted-to", type=DateParam(), help=N_("贴到哪一天；名单的姓名显示到这一天"))
+@click.option("--place", default="", help=N_("贴在哪里"))
+@click.option("--note", default="", help=N_("说明，会公开"))
+@click.option("--correction", default="", help=N_("另记一行「更正」，这里写原因"))
+@click.option("--nothing", is_flag=True, help=N_("登记「本期无」"))
+def register(
+    village: str,
+    item: str,
+    period: str,
+    root: Path,
+    prepared_by: str,
+    reviewed_by: str,
+    reviewed_on: date | None,
+    posted_from: date | None,
+    posted_to: date | None,
+    place: str,
+    note: str,
+    correction: str,
+    nothing: bool,
+) -> None:
+    """Write what the options state, and nothing else, into the record's newest line or a new one."""
+    if correction and (nothing or note):
+        raise click.UsageError(_("--correction 不能和 --nothing、--note 一起用"))
+    kind = RegisterKind.CORRECTED if correction else RegisterKind.NOTHING_TO_REPORT if nothing else ""
+    statement = Statement(
+        kind, prepared_by, reviewed_by, reviewed_on, posted_from, posted_to, place, correction or note
+    )
+    if not statement.cells:
+        raise click.UsageError(_("请写要登记什么，例如 --reviewed-by 村务监督委员会"))
+    if any(hit.is_error or hit.mask for text in statement.cells.values() for hit in detect(text)):
+        raise click.UsageError(_("登记簿会公开，请不要写个人信息"))
+    require_owner(root)
+    config = load_config(root, needs_private=False)
+    found = resolve_village(walk_county(config), village)
+    covered, slug = resolve_stem(period)
+    version, stem = resolve_item(config.catalogue, item, covered), stem_of(covered, slug)
+    require_applicable(version, found, covered)
+    stem = _record_meant(PackageReader(config).read_package(found), version.name, stem, kind)
+    path = config.settings.content / found.folder / "publications.csv"
+    before, file = path.read_bytes() if path.is_file() else b"", config.display_path(path)
+    try:
+        after = with_statement(
+            before, file, item=version, stem=stem, statement=statement, catalogue=config.catalogue
+        )
+    except StatementError as error:
+        raise click.UsageError(str(error)) from None
+    if after == before:
+        click.echo(_("和已经登记的一样，不用再登记"))
+        return
+    write_atomic(path, after)
+    click.echo(_("已写进 {path}，请提交").format(path=file))
+
+
+def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
+    """Return the stem to register; a period alone stands for its only record. Raises UsageError."""
+    stems = [one.stem for one in package.of_item(item) if stem in (one.stem, one.period.text)]
+    is_nil = any(line.stem == stem for line in nil_lines(package, item))
+    if kind == RegisterKind.NOTHING_TO_REPORT:
+        if stems:
+            raise click.UsageError(_("这一期已经有记录，不能登记「本期无」"))
+        return stem
+    if not stems and (kind or not is_nil):
+        raise click.UsageError(_("这一期还没有记录，请先交表；本期没有的，加 --nothing"))
+    if stems and is_nil and not kind:
+        raise click.UsageError(_("这一期登记过「本期无」，请加 --correction 写明原因"))
+    if len(stems) > 1 and stem not in stems:
+        raise click.UsageError(_("这一期有几份，请写明是哪一份：{names}").format(names="、".join(stems)))
+    return stems[0] if len(stems) == 1 else stem

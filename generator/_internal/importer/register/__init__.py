@@ -1,0 +1,1 @@
+"""Writes reviews, postings and days of display into a village's register."""

@@ -1,0 +1,79 @@
+"""The register is demanded only where the county says so, and one command writes it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.git.first_records import LEDGER, NewCounty
+
+AUGUST = ("register", "柳树村", "finance", "2026-08")
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> NewCounty:
+    return NewCounty(tmp_path)
+
+
+@pytest.mark.parametrize(("setting", "is_asked"), [("register: optional", False), ("", True)])
+def test_only_a_county_without_the_new_setting_asks_for_a_line(county: NewCounty, setting, is_asked):
+    settings = (county.root / "site_config/county.yaml").read_text("utf-8")
+    county.write("site_config/county.yaml", settings.replace("register: optional", setting))
+
+    assert ("publications.csv" in county.import_ledger()) == is_asked
+    assert ("publication-missing" in county.run("check", "--as-of", "2026-09-02")) == is_asked
+
+
+def test_statements_fill_one_line_and_a_correction_adds_one_once(county: NewCounty):
+    county.import_ledger()
+
+    county.run(*AUGUST, "--reviewed-by", "村务监督委员会", "--reviewed-on", "2026-09-02")
+    county.run(*AUGUST, "--posted-from", "2026-09-03", "--place", "公开栏")
+    county.run(*AUGUST, "--correction", "电费写错")
+    county.run(*AUGUST, "--correction", "电费写错")
+    county.run("register", "柳树村", "subsidy", "2026Q3", "--nothing")
+
+    assert county.register_lines() == [
+        "财务收支,2026-08,1,公开,未登记,村务监督委员会,2026-09-02,2026-09-03,,公开栏,",
+        "财务收支,2026-08,2,更正,未登记,未登记,,,,,电费写错",
+        "补贴发放,2026Q3,1,本期无,未登记,未登记,,,,,",
+    ]
+
+
+def test_what_cannot_be_true_is_not_registered(county: NewCounty):
+    assert "还没有记录" in county.run(*AUGUST, "--place", "公开栏", code=2)
+    county.import_ledger()
+
+    assert "已经有记录" in county.run(*AUGUST, "--nothing", code=2)
+    assert "早于" in county.run(*AUGUST, "--posted-from", "2026-09-03", "--posted-to", "2026-09-02", code=2)
+    assert county.register_lines() == []
+
+
+def test_a_changed_amount_is_a_correction_and_a_review_that_comes_later_is_none(county: NewCounty):
+    county.import_ledger()
+    county.commit()
+    county.run("build", "--workers", "1")
+    county.run("publish", county.root.with_name("www"))
+    assert "没有登记审核和张贴" in county.page("finance/2026-08")
+    assert "liushu/finance/2026-08/" in (county.root / "site/feed.xml").read_text("utf-8")
+
+    county.import_ledger(LEDGER.replace("300", "310"))
+    county.run(*AUGUST, "--reviewed-by", "村务监督委员会")
+    county.commit()
+    county.run("build", "--workers", "1")
+
+    corrections = county.page("corrections")
+    assert "共1次" in corrections and "300.00→310.00" in corrections and "登记簿" not in corrections
+
+
+def test_a_row_slipped_into_a_published_month_is_flagged_without_a_register(county: NewCounty):
+    county.import_ledger()
+    county.commit()
+    county.run("build", "--workers", "1")
+    county.run("publish", county.root.with_name("www"))
+
+    county.import_ledger(f"{LEDGER}2026-08-20,修水渠,,9000\n")
+    county.commit()
+
+    assert "back-dated-rows" in county.run("flags", "柳树村")
