@@ -8,7 +8,7 @@ import re
 
 import pytest
 
-from generator._internal.commands.clerk.new import blank_form
+from generator._internal.commands.clerk.new import blank_form, short_form
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
@@ -27,13 +27,13 @@ ITEMS = [
 _BLANK = re.compile(r'^(?P<indent>\s*(?:- )?)(?P<name>[^:\s]+): ""')
 
 
-def filled_table(item: DisclosureItem) -> str:
+def filled_table(item: DisclosureItem, form: str) -> str:
     """Return the form with one row of the examples below its header."""
-    header = next(csv.reader(io.StringIO(blank_form(item))))
+    header = next(csv.reader(io.StringIO(form)))
     examples = {field.name: field.example for field in item.schema.fields}
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator="\n").writerow([examples[name] for name in header])
-    return blank_form(item) + buffer.getvalue()
+    return form + buffer.getvalue()
 
 
 def filled_outline(item: DisclosureItem) -> str:
@@ -57,10 +57,23 @@ def test_a_form_filled_with_the_examples_of_its_schema_is_read_without_findings(
         table, tables, findings = read_document(filled_outline(item).encode(), "form.yaml", head, parts)
         assert [len(found) for found in tables.values()] == [1] * len(parts)
     else:
-        table, findings = read_csv(filled_table(item).encode(), "form.csv", head)
+        table, findings = read_csv(filled_table(item, blank_form(item)).encode(), "form.csv", head)
 
     assert [(finding.code, finding.place.column, finding.message) for finding in findings] == []
     assert len(table) == 1
+
+
+def test_the_short_form_of_every_table_is_read_without_findings():
+    found = [
+        (name, finding.code)
+        for name, item in ITEMS
+        if not item.is_document
+        for finding in read_csv(
+            filled_table(item, short_form(item)).encode(), "form.csv", TableReader(item.schema)
+        )[1]
+    ]
+
+    assert found == []
 
 
 @pytest.mark.parametrize(("name", "item"), ITEMS, ids=[name for name, _item in ITEMS])

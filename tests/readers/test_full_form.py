@@ -101,6 +101,15 @@ def test_what_a_short_record_states_is_checked(
     assert found_in(tmp_path, path, edited(path, old, new)) == found
 
 
+@pytest.mark.parametrize("encoding", ["gb18030", "utf-16", "utf-8-sig"])
+@pytest.mark.parametrize("path", SHORT)
+def test_a_file_saved_by_notepad_is_sound_and_no_change(tmp_path: Path, path: str, encoding: str):
+    content = SHORT[path].replace("\n", "\r\n").encode(encoding)
+
+    assert found_in(tmp_path, path, content) == []
+    assert not compared(path, content)
+
+
 def test_no_round_is_assumed_once_a_second_is_named(tmp_path: Path):
     content = edited(ELECTION, "{姓名: 丁", "{轮次: 另行选举, 姓名: 丁")
 

@@ -34,11 +34,23 @@ def read_document(
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
-    names = [field.name for field in head.schema.fields]
     schemas = {name: reader.schema for name, reader in parts.items()}
-    keys = {*parts, *(key for schema in (head.schema, *schemas.values()) for key in names_by_key(schema))}
+    keys = {*parts, *(field.name for schema in (head.schema, *schemas.values()) for field in schema.fields)}
     typed = parse_yaml(text, keys)
-    document = full_form(typed, head.schema, schemas)
+    # Most documents are in their full form, and expanding costs as much as reading.
+    if not any(one.short.defaults or one.short.from_head or one.short.implied_by for one in schemas.values()):
+        table, tables, findings = _read_tables(typed, file, head, parts, keys)
+        if not findings:
+            return table, tables, findings
+    keys.update(*map(names_by_key, (head.schema, *schemas.values())))
+    typed = parse_yaml(text, keys) if typed.problems else typed
+    return _read_tables(full_form(typed, head.schema, schemas), file, head, parts, keys)
+
+
+def _read_tables(
+    document: YamlText, file: str, head: TableReader, parts: Mapping[str, TableReader], keys: Container[str]
+) -> tuple[Table, dict[str, Table], list[Finding]]:
+    names = [field.name for field in head.schema.fields]
     findings = [
         _yaml_finding(problem, file, head, keys)
         for problem in (*document.problems, *document.doubts)
@@ -59,7 +71,7 @@ def read_document(
     for name, reader in parts.items():
         found: list[Finding] = []
         tables[name] = part = _read_part(record.get(name), name, document, file, reader, found)
-        if len(part) == 1 and not isinstance(typed.value.get(name), list):
+        if len(part) == 1 and reader.schema.short.in_head and (name,) not in document.lines:
             own_lines = {key: document.line_of(name, 0, key) for key in record[name][0]}
             tables[name] = replace(part, cell_lines=own_lines)
             found = [_at_key(finding, own_lines) for finding in found]

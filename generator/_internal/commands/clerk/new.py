@@ -17,6 +17,7 @@ from generator._internal.commands.common_options import root_option
 from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
 from generator._internal.diff.running_numbers import has_running_number
+from generator._internal.formats.cells.header_names import digits_asked
 from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
 from generator._internal.formats.csv_text import format_csv
@@ -73,11 +74,13 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
     schema = item.schema
     if item.is_document:
         return "\n".join(_short_outline(item)) + "\n" if schema.short.ask else blank_form(item)
-    counted = schema.primary_key if has_running_number(schema, item) else ()
+    keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
+    # A number such as 2026-01 names its row in other papers.
+    counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
     fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
     if not item.is_ledger:
         return format_csv([[field.name for field in fields]])
-    least = [field.name for field in fields if field.role in _LEDGER_ROLES]
+    least = [f.name for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
     ledgers = [file for file in files if file.item == item.name and file.suffix.lower() == "csv"]
     latest = _heading(ledgers[-1], schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else least])
