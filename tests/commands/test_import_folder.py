@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.counties import verdict_on
 
 VILLAGES = (
     "乡镇,村名,代码\n清溪镇,青石村,999921100201\n白云乡,青石村,999921200201\n白云乡,王村,999921200202\n"
@@ -80,8 +81,13 @@ def section(place: Path, title: str) -> str:
     return (place / "report.txt").read_text(encoding="utf-8").partition(f"【{title}")[2].partition("\n\n")[0]
 
 
+def closing(place: Path, month: str) -> Any:
+    ledgers = verdict_on(place / "county").checked_villages["wangcun"].package.of_item("finance")
+    return next(one.table.column("结余")[-1] for one in ledgers if one.stem == month)
+
+
 def test_a_balance_is_carried_forward_in_the_order_of_months(place: Path):
-    assert ",100.00,800.00," in (place / "county" / WANG / "finance/2023-10.csv").read_text(encoding="utf-8")
+    assert closing(place, "2023-10") == 800
 
 
 def test_no_balance_is_carried_from_a_month_that_is_held_back(place: Path):
@@ -128,7 +134,7 @@ def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_pa
 
     assert "写 3 份，没有变化 6 份" in done.stdout
     assert "[2/4] 王村" in done.stderr
-    assert ",100.00,500.00," in (again / "county" / WANG / "finance/2024-01.csv").read_text(encoding="utf-8")
+    assert closing(again, "2024-01") == 500
     assert len((again / "county" / WANG / "publications.csv").read_text(encoding="utf-8").splitlines()) == 7
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.import_results import ImportReport
 from tests.support.importer.making import text, xlsx
 from tests.support.importer.outcomes import errors, put, said, told
@@ -24,7 +25,8 @@ LEDGER = [
 
 
 def lines(report: ImportReport, number: int = 0) -> list[str]:
-    return report.placed[number].target.content.decode().splitlines()[1:]
+    """Return the rows of a table with their balances, of which the file leaves out the computed ones."""
+    return format_csv(row.values() for row in report.placed[number].rows()).splitlines()
 
 
 @pytest.mark.parametrize("name", ["收支明细账.xlsx", "收支明细账.csv"])

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.derived_cells import redundant_cells, shortened_items
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
@@ -113,14 +114,21 @@ def check_drafts(
         findings = sorted(map(_strict, checked[target.display_path].findings), key=lambda f: f.place.sort_key)
         lines = {line: index for index, line in enumerate(_lines(draft))}
         found.append([_locate(finding, draft, lines) for finding in findings])
-    # A new table follows the existing tables of its item: with or without the redundant cells.
-    shortened = shortened_items(package)
-    cells = redundant_cells(with_drafts) if shortened else {}
-    return (
-        package,
-        found,
-        {t.display_path: cells[t.display_path] for d, t in drafts if d.item.name in shortened},
-    )
+    # What the sheet states is kept, unless the existing tables of its item do without.
+    shortened, redundant = shortened_items(package), redundant_cells(with_drafts)
+    unstored = {}
+    for draft, target in drafts:
+        cells = redundant[target.display_path]
+        unstored[target.display_path] = (
+            cells if draft.item.name in shortened else cells & _computed_cells(draft)
+        )
+    return package, found, unstored
+
+
+def _computed_cells(draft: ParsedTable) -> set[tuple[str, int]]:
+    """Return the cells (column, row) of the balances that no sheet states."""
+    column = draft.item.schema.name_of("balance") if draft.item.has_check(RunningBalance) else None
+    return {(column, row) for row, record in enumerate(draft.records) if column and not record.has_balance}
 
 
 def _strict(finding: Finding) -> Finding:
