@@ -45,7 +45,11 @@ runs:
     - shell: bash
       env:
         ROOT: ${{ inputs.root }}
-      run: '"$RUNNER_TEMP/cunwu/bin/cunwu" check --root "$ROOT" --format github'
+        BASE: ${{ inputs.base }}
+      run: |
+        # With a base, the next step has Frictionless validate only what changed.
+        [ -n "$BASE" ] || set -- --frictionless
+        "$RUNNER_TEMP/cunwu/bin/cunwu" check --root "$ROOT" --format github "$@"
     - if: inputs.base != ''
       shell: bash
       env:

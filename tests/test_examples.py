@@ -40,7 +40,9 @@ def test_every_code_has_exactly_one_home():
         code for code in WORDING if code not in PRIVACY | SHEETS | ATTACHING | VERIFICATION | PERMISSIONS
     ]
 
-    assert sorted([*folders, *MAKERS]) == sorted(others)
+    on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
+
+    assert sorted([*folders, *MAKERS, *on_request]) == sorted(others)
 
 
 @pytest.mark.parametrize("code", examples("bad", ()))

@@ -1,4 +1,4 @@
-"""Asks Frictionless about the cells and keys that the fast column parsers do not accept."""
+"""Asks Frictionless about cells, keys, whole tables and schemas."""
 
 from __future__ import annotations
 
@@ -36,17 +36,36 @@ class FrictionlessValidator:
 
     def key_errors(self, header: Sequence[str], rows: Sequence[Sequence[str]]) -> list[tuple[int, str]]:
         """Return (index of the row, column or "") for each row whose key or unique cell is repeated."""
+        return [
+            (index, column)
+            for kind, index, column in self.errors(header, rows)
+            if index is not None and kind in ("primary-key", "unique-error")
+        ]
+
+    def schema_errors(self) -> list[str]:
+        """Return why the schema is no valid Table Schema, in the library's words."""
+        from frictionless import Schema
+
+        report = Schema.validate_descriptor(table_schema_descriptor(self._schema))
+        return [error.note for error in report.errors]
+
+    def errors(
+        self, header: Sequence[str], rows: Sequence[Sequence[str]]
+    ) -> list[tuple[str, int | None, str]]:
+        """Return (type, index of the row or None, column or "") for each error of a table."""
         from frictionless import Resource, Schema
 
         descriptor = table_schema_descriptor(self._schema)
         descriptor["fields"] = [field for field in descriptor["fields"] if field["name"] in header]
+        if not set(self._schema.primary_key) <= set(header):
+            descriptor["primaryKey"] = [name for name in self._schema.primary_key if name in header]
         schema = Schema.from_descriptor(descriptor)
         resource: Any = Resource(data=[[*header], *map(list, rows)], schema=schema)
         report = resource.validate(limit_errors=1_000_000)
         errors = []
         for error in report.tasks[0].errors:
-            if error.type in ("primary-key", "unique-error"):
-                errors.append((error.row_number - 2, getattr(error, "field_name", "")))
+            index = error.row_number - 2 if hasattr(error, "row_number") else None
+            errors.append((error.type, index, getattr(error, "field_name", "")))
         return errors
 
 

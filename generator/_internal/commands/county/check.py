@@ -44,6 +44,7 @@ from generator._internal.system.atomic_write import write_atomic
 @output_option
 @click.option("--all", "shows_all", is_flag=True, help=N_("同类的提示也逐条列出"))
 @click.option("--fix", "fixes", is_flag=True, help=N_("先把表改写成规范写法：去掉标题、合计和落款，数据不变"))
+@click.option("--frictionless", "validates", is_flag=True, help=N_("再用 Frictionless 验证每张表，比较慢"))
 @workers_option
 @click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
 @click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
@@ -62,16 +63,24 @@ def check(
     is_proposed: bool,
     is_desk: bool = False,
     fixes: bool = False,
+    validates: bool = False,
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
     if span is not None and fixes:
         raise click.UsageError(_("--fix 不能和 --range 一起写"))
     if span is not None:
         found = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
+        errors = list(found)
+        if is_proposed or validates:
+            from generator._internal.reports.frictionless_check import validate_changes
+
+            invalid = validate_changes(*_repository_and_prefix(root), span)
+            found += invalid
+            errors += (finding for finding in invalid if finding.is_error)
         write_report_parts(
-            _report_parts(form, found, permission_summary(root, span, found), shows_all=True), output
+            _report_parts(form, found, permission_summary(root, span, errors), shows_all=True), output
         )
-        raise SystemExit(1 if found else 0)
+        raise SystemExit(1 if errors else 0)
     if user or is_proposed:
         raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
     if is_desk:
@@ -98,6 +107,10 @@ def check(
         loaded=load_county(root) if below and has_all_roots else None,
     )
     findings = result.findings
+    if validates:
+        from generator._internal.reports.frictionless_check import validate_county
+
+        findings.add(validate_county(root, below))
     summary = summary_line(findings, result.villages, result.rows)
     write_report_parts(_report_parts(form, findings, summary, shows_all=shows_all), output)
     if findings.errors:

@@ -363,6 +363,16 @@ RECORDS: dict[str, Wording] = {
         N_("请检查是否粘错了内容，或者少了一个英文引号"),
         example="finance/2026-01.csv 第 5 行「摘要」 | limit=5000",
     ),
+    "frictionless-table": Wording(
+        N_("这里没有通过 Frictionless 的验证（{kind}）"),
+        N_("请对照 schemas 里对这一列的规定；算出来的格子也要合规定。看不出哪里不对的，请告诉管理员"),
+        example="finance/2026-02.csv 第 5 行「结余」 | kind=constraint-error",
+    ),
+    "frictionless-schema": Wording(
+        N_("Frictionless 不认这个表格定义，没法验证它的表：{note}"),
+        N_("请管理员照这句话改正这个文件"),
+        example="schemas/finance.yaml | note=example value is not valid",
+    ),
     "key-duplicate": Wording(
         N_("「{key}」与第 {line} 行重复"),
         N_("每行的「{key}」都要不同；重复录入的，请删去一行"),

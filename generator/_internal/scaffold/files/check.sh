@@ -50,10 +50,11 @@ run check --format "$form"
 note $? "记录有错误"
 
 step "谁可以改"
+# 这一步也把改过的表和表格定义交给 Frictionless 验证。
 run check --as "$who" --range "$base..$head" --proposed --format markdown --output "$out/who.md"
 run check --as "$who" --range "$base..$head" --proposed --format "$form"
 code=$?
-note $code "改了不归自己负责的文件"
+note $code "改了不归自己负责的文件，或者没有通过 Frictionless 的验证"
 if [ $code -ne 0 ] && [ -f "$out/who.md" ]; then
     # 一条评论：第二份报告接在第一份后面，去掉它的记号。
     { echo; sed 1d "$out/who.md"; } >>"$out/comment.md"
