@@ -156,3 +156,11 @@ def test_a_list_that_comes_back_must_be_the_one_that_was_sealed(root: Path):
     assert verdict_on(written(root, LIST.as_posix(), text)).lines == []
     other = text.replace("田某甲", "王某甲")
     assert verdict_on(written(root, LIST.as_posix(), other)).lines == [f"{LIST}:::seal-stale"]
+
+
+def test_a_list_expires_however_it_was_saved(root: Path):
+    saved = (root / LIST).rename(root / LIST.with_suffix(".CSV"))
+    saved.write_bytes(("发放名单\n" + saved.read_text("utf-8").replace(",", "\t")).encode("utf-16"))
+
+    assert len(expire(root, "2026-01-26")) == 1
+    assert not saved.exists() and not (root / SALT).exists()

@@ -204,7 +204,8 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
     return BackupSummary(
         log_lines=0,
         lists=sum(
-            path.name != FLAG_LOG and path.parent.name != BANK_FOLDER for path in folder.rglob("*.csv")
+            path.name != FLAG_LOG and path.parent.name != BANK_FOLDER
+            for path in folder.rglob("*.[cC][sS][vV]")
         ),
         expired=expired,
         receipts=len(list(ReceiptFolder(stage / parts.RECEIPTS).names())),
@@ -219,7 +220,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
 def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
     """Delete the files below ``stage`` whose last day is over; return how many lists they were."""
     over = [stage / name for name, day in last_days.items() if date.fromisoformat(day) < today]
-    count = sum(path.suffix == ".csv" and path.exists() for path in over)
+    count = sum(path.suffix.lower() == ".csv" and path.exists() for path in over)
     for path in over:
         path.unlink(missing_ok=True)
     return count

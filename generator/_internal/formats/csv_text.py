@@ -7,11 +7,11 @@ import io
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from generator._internal.formats.csv_layout import SEPARATORS, find_heading, labels_of
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Extracted, Piece, Row, lines_of
 
 LONGEST_FIELD = 32 * 1024 * 1024
-_SEPARATORS = ",\t;，；|"
 _HEAD_ROWS = 8
 _LONG_NUMBER = re.compile(r"(?:\d[ -]?){6}")
 _MASKED_NUMBER = re.compile(r"\d[ -]?\*|\*[ -]?\d")
@@ -20,10 +20,10 @@ _UNMASKED_CHAR = re.compile(r"[^*\s]")
 csv.field_size_limit(LONGEST_FIELD)
 
 
-def format_csv(rows: Iterable[Iterable[object]], end: str = "\n") -> str:
+def format_csv(rows: Iterable[Iterable[object]], end: str = "\n", *, separator: str = ",") -> str:
     """Return ``rows`` as CSV, each followed by ``end``. Guarding against formulas is the caller's job."""
     buffer = io.StringIO(newline="")
-    csv.writer(buffer, lineterminator=end).writerows(rows)
+    csv.writer(buffer, delimiter=separator, lineterminator=end).writerows(rows)
     return buffer.getvalue()
 
 
@@ -35,13 +35,13 @@ def headed_rows(
     None if no row ``is_heading``, or a quotation mark is never closed.
     """
     text = decode_or_none(content) or ""
-    for separator in _SEPARATORS:
+    for separator in SEPARATORS:
         try:
             rows = list(csv.reader(io.StringIO(text, newline=None), delimiter=separator, strict=True))
         except csv.Error:
             continue
         for head, row in enumerate(rows):
-            if is_heading(names := [cell.strip() for cell in row]):
+            if is_heading(names := labels_of(row)):
                 rows[head] = names
                 return rows, head
     return None
@@ -63,8 +63,8 @@ def named_cells(content: bytes, columns: Sequence[str]) -> list[tuple[int, list[
 
 def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
     """Yield the rows of the table in ``text``; a cell's line is its row, its column the heading above it."""
-    rows = _rows(text, is_tsv=is_tsv)
-    yield from lines_of(text) if rows is None else cells_under_headings(rows)
+    table = split_table(text, is_tsv=is_tsv)
+    yield from lines_of(text) if table is None else cells_under_headings(*table[1:])
 
 
 def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
@@ -73,14 +73,15 @@ def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
     A table with a masked number is yielded whole. Otherwise one masked name per column and pattern is enough
     to compare mask styles, which makes the scan of a county's lists much faster.
     """
-    rows = _rows(text, is_tsv=is_tsv)
-    if rows is None:
+    table = split_table(text, is_tsv=is_tsv)
+    if table is None:
         yield from lines_of(text)
         return
+    _separator, rows, position = table
     if _MASKED_NUMBER.search(text):
-        yield from cells_under_headings(rows)
+        yield from cells_under_headings(rows, position)
         return
-    headings = rows[heading_row(rows)] if heading_row(rows) >= 0 else []
+    headings = rows[position] if position >= 0 else []
     for column in range(max(map(len, rows), default=0)):
         cells = [row[column] if column < len(row) else "" for row in rows]
         if not any("*" in cell for cell in cells):
@@ -95,9 +96,9 @@ def read_masks(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
                     yield Piece(cell, number, heading)
 
 
-def cells_under_headings(rows: Sequence[Sequence[str]]) -> Iterator[Row]:
-    """Yield the filled rows of a table, each cell under its heading."""
-    position = heading_row(rows)
+def cells_under_headings(rows: Sequence[Sequence[str]], position: int | None = None) -> Iterator[Row]:
+    """Yield the filled rows of a table, each cell under its heading, which is the row at ``position``."""
+    position = heading_row(rows) if position is None else position
     headings = rows[position] if position >= 0 else ()
     for number, row in enumerate(rows):
         names = () if number <= position else headings
@@ -127,15 +128,31 @@ def heading_row(rows: Sequence[Sequence[str]]) -> int:
 def separator_of(text: str) -> str:
     """Return the most frequent separator of the first lines; a comma wins, and is the default."""
     head = text[:4_096].split("\n", 3)[:3]
-    counts = {separator: sum(line.count(separator) for line in head) for separator in _SEPARATORS}
-    best = max(_SEPARATORS, key=lambda separator: counts[separator])
+    counts = {separator: sum(line.count(separator) for line in head) for separator in SEPARATORS}
+    best = max(SEPARATORS, key=lambda separator: counts[separator])
     return best if counts[best] and not counts[","] else ","
 
 
-def _rows(text: str, *, is_tsv: bool) -> list[list[str]] | None:
-    """Return the rows, or None where a quotation mark is never closed and would swallow all that follows."""
-    separator = "\t" if is_tsv else separator_of(text)
+def split_table(text: str, *, is_tsv: bool = False) -> tuple[str, list[list[str]], int] | None:
+    """Return a table's separator, its rows, and the index of its heading or -1.
+
+    None where a quotation mark is never closed and would swallow all that follows.
+    """
+    separator, position = ("\t", None) if is_tsv else find_heading(text) or (separator_of(text), None)
     try:
-        return list(csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True))
+        rows = [row for row, _source in rows_as_written(text, separator)]
     except csv.Error:
         return None
+    position = heading_row(rows) if position is None or position >= len(rows) else position
+    if position >= 0:
+        rows[position] = labels_of(rows[position])
+    return separator, rows, position
+
+
+def rows_as_written(text: str, separator: str) -> Iterator[tuple[list[str], str]]:
+    """Yield the cells of each row with the text that they were read from; raises csv.Error."""
+    lines, done = list(io.StringIO(text, newline="")), 0
+    reader = csv.reader(lines, delimiter=separator, strict=True, skipinitialspace=f'{separator} "' in text)
+    for row in reader:
+        yield row, "".join(lines[done : reader.line_num])
+        done = reader.line_num

@@ -24,11 +24,8 @@ def decode_or_none(content: bytes) -> str | None:
     for bom, encoding in _BOMS:
         if content.startswith(bom):
             return _decoded(content[len(bom) :], encoding)
-    if b"\0" in content[:_SAMPLE]:
-        encoding = (
-            "utf-16-be" if content[:_SAMPLE:2].count(0) > content[1:_SAMPLE:2].count(0) else "utf-16-le"
-        )
-        text = _decoded(content, encoding)
+    if wide := _utf16_of(content):
+        text = _decoded(content, wide)
         return text if text is not None and _reads_as_text(text) else None
     text = _decoded(content, "utf-8")
     if text is None:
@@ -38,6 +35,21 @@ def decode_or_none(content: bytes) -> str | None:
     if text is not None and _is_full_of_controls(text):
         return None
     return text
+
+
+def encoded_like(text: str, content: bytes) -> bytes:
+    """Return ``text`` with the encoding and the byte-order mark of the text file ``content``."""
+    for bom, encoding in _BOMS:
+        if content.startswith(bom):
+            return bom + text.encode(encoding)
+    return text.encode(_utf16_of(content) or ("gb18030" if _decoded(content, "utf-8") is None else "utf-8"))
+
+
+def _utf16_of(content: bytes) -> str | None:
+    """Return which UTF-16 a text without a byte-order mark is in, if it has null bytes."""
+    if b"\0" not in content[:_SAMPLE]:
+        return None
+    return "utf-16-be" if content[:_SAMPLE:2].count(0) > content[1:_SAMPLE:2].count(0) else "utf-16-le"
 
 
 def decode_damaged(content: bytes) -> str | None:

@@ -53,7 +53,7 @@ def page_allowances(
     entries = [
         entry
         for entry in allowlist.entries
-        if (entry.until or day) >= day and entry.file.endswith(_RECORD_SUFFIXES)
+        if (entry.until or day) >= day and entry.file.lower().endswith(_RECORD_SUFFIXES)
     ]
     kinds = {
         village.slug: frozenset(

@@ -11,6 +11,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
+from generator._internal.formats.csv_layout import labels_of
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.finding import Severity
@@ -38,7 +39,7 @@ class AllowlistEntry:
         """Return whether this entry allows ``leak`` on ``day``; ``file`` is its path in the county."""
         return (
             leak.kind == self.kind
-            and (self.column is None or leak.column == self.column)
+            and (self.column is None or leak.column in (self.column, *labels_of([self.column])))
             and (self.until is None or day <= self.until)
             and _pattern(self.file).fullmatch(file) is not None
         )

@@ -19,7 +19,6 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.publications_file import kept_register
 from generator._internal.records.table_reader import TableReader
 from generator._internal.reports.finding_json import masked
 
@@ -83,7 +82,7 @@ def _readable_tables(package: Package, config: CountyConfig) -> Iterator[tuple[s
             for table in (resource.table, *resource.parts.values()):
                 yield resource.path, resource.item, table
     if package.register:
-        register, content = config.catalogue.register, kept_register(package.register, config.catalogue)
+        register, content = config.catalogue.register, package.register
         table, findings = read_csv(content, package.publications_path, TableReader(register.schema))
         if not any(finding.is_error for finding in findings):
             yield package.publications_path, register, table

@@ -157,7 +157,7 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
             forget_output(county)
         return True  # not a county's repository, for example the private one
     forget_output(root)
-    paths = sorted(private.rglob("*.csv")) if private is not None and patterns.values else []
+    paths = sorted(private.rglob("*.[cC][sS][vV]")) if private is not None and patterns.values else []
     lists = [
         path
         for path in paths

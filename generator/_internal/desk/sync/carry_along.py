@@ -80,7 +80,7 @@ class CarryAlong:
         repo_root = self._private_repo_root()
         if repo_root is not None and git_output(repo_root, "remote"):
             return self._update_remote(repo_root)
-        has_lists = any(private.rglob("*.csv"))
+        has_lists = any(private.rglob("*.[cC][sS][vV]"))
         is_missing = not private.parent.exists()
         if repo_root is None and not is_missing:
             why = _("{folder} 不是 git 仓库").format(folder=private.parent)

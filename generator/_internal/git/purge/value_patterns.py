@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator
@@ -27,9 +28,10 @@ _ESCAPES = (
 _MOST_SEPARATORS = 40
 # A name of two characters may end one record and begin the next by chance; a long number may not.
 _LONG_ENOUGH_TO_WRAP = 8
-_NEXT_RECORD = re.compile(r'\n(?: *- | *[^\s:]+:\s|[^\s,"]*,)')
+_NEXT_RECORD = re.compile(r'\n(?: *- | *[^\s:]+:\s|[^\s,;"]*[,;\t])')
 _SHORTEST, _SHORTEST_CHINESE = 5, 2
 _INVISIBLE_CATEGORIES = ("Cc", "Cf", "Mn", "Zs")
+_NO_TEXT = re.compile(r"[\x00-\x08\ufffd]")
 _BOMS = {"utf-16-le": b"\xff\xfe", "utf-16-be": b"\xfe\xff"}
 # Archives, documents and images of which some, small or unpacked, hold no zero byte.
 _BINARY_SIGNATURES = (
@@ -92,7 +94,7 @@ class ValuePatterns:
         for encoding in _encodings_of(content):
             chunks, end = [], 0
             for match in self._matches(content, encoding):
-                chunks += [content[end : match.start()], REMOVED.encode(encoding)]
+                chunks += [content[end : match.start()], _replacement(match, encoding)]
                 end = match.end()
             if end:
                 content = b"".join([*chunks, content[end:]])
@@ -106,13 +108,12 @@ class ValuePatterns:
     def _matches(self, content: bytes, encoding: str) -> Iterator[re.Match[bytes]]:
         if not self.values:
             return
-        width = 2 if encoding.startswith("utf-16") else 1
-        if width > 1 and b"\0" not in content:
+        if encoding.startswith("utf-16") and b"\0" not in content:
             return
         position = 0
         while match := self._patterns[encoding].search(content, position):
             # Ignore a match that begins inside a character, or that two records make up.
-            if match.start() % width or _joins_records(match, encoding):
+            if _is_inside_character(match, encoding) or _joins_records(match, encoding):
                 position = match.start() + 1
                 continue
             yield match
@@ -133,22 +134,55 @@ def is_text(content: bytes) -> bool:
     if content.startswith(tuple(_BOMS.values())):
         return True
     return (
-        b"\0" not in content
+        (b"\0" not in content or bool(_unmarked_utf16(content)))
         and not content.startswith(_BINARY_SIGNATURES)
         and _PDF not in content[:_PDF_WINDOW]
     )
+
+
+def _unmarked_utf16(content: bytes) -> str | None:
+    """Return the encoding of lines of text in UTF-16 that lack a byte-order mark."""
+    for encoding in _BOMS if b"\0" in content else ():
+        text = content.decode(encoding, "replace")
+        if "\n" in text and not _NO_TEXT.search(text):
+            return encoding
+    return None
 
 
 def _encodings_of(content: bytes) -> tuple[str, ...]:
     for encoding, bom in _BOMS.items():
         if content.startswith(bom):
             return (encoding,)
+    if wide := _unmarked_utf16(content):
+        return (wide,)
     try:
         content.decode("utf-8")
     except UnicodeDecodeError:
         # Clerks' programs save both, and paste one into the other.
         return ("gb18030", "utf-8")
     return ("utf-8",)
+
+
+def _replacement(match: re.Match[bytes], encoding: str) -> bytes:
+    """Return what stands for a value; tabs within one line stay, since they may separate a table's cells."""
+    found = match[0].decode(encoding, "replace")
+    return (REMOVED + ("" if "\n" in found else "\t" * found.count("\t"))).encode(encoding)
+
+
+def _is_inside_character(match: re.Match[bytes], encoding: str) -> bool:
+    if encoding != "gb18030":
+        return encoding != "utf-8" and match.start() % 2 == 1
+    # The second half of one character and the first of the next may spell a third.
+    content, start = match.string, match.start()
+    before = content[content.rfind(b"\n", 0, start) + 1 : start]
+    decoder = codecs.getincrementaldecoder(encoding)()
+    try:
+        decoder.decode(before)
+        is_inside = bool(decoder.getstate()[0])
+        decoder.decode(content[start:].partition(b"\n")[0], final=True)
+    except UnicodeDecodeError:  # a mixture of encodings
+        return False
+    return is_inside and not match[0].isascii()
 
 
 def _joins_records(match: re.Match[bytes], encoding: str) -> bool:

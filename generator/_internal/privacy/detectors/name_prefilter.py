@@ -6,6 +6,7 @@ import csv
 import re
 from functools import lru_cache
 
+from generator._internal.formats.csv_layout import find_heading, labels_of
 from generator._internal.privacy.detectors.fact_words import lines_with_facts, may_state_facts, stated_facts
 from generator._internal.privacy.detectors.find_names import find_names
 from generator._internal.privacy.detectors.named_facts import named_hits, plain_text
@@ -36,7 +37,9 @@ def may_name(text: str, *, is_table: bool) -> bool:
         return True
     if len(headings) < 2 or any(len(row) != len(headings) for row in rows):
         return True
-    return any(named_hits(list(zip(headings, row, strict=True))) for row in rows)
+    if find_heading(text) != (",", 0):
+        return True
+    return any(named_hits(list(zip(labels_of(headings), row, strict=True))) for row in rows)
 
 
 def _records(text: str) -> list[str]:

@@ -94,7 +94,7 @@ def expire_lists(
             until = _last_display_day(package, resource, as_of)
             if until is None or not _may_be_deleted(resource):
                 continue
-            for suffix in () if keeps_files else (".csv", SALT_SUFFIX):
+            for suffix in () if keeps_files else (Path(resource.path).suffix, SALT_SUFFIX):
                 _private_file(config, village, resource, suffix).unlink()
             title = f"{village.name} {resource.title}"
             yield DeletedList(title, resource.path, len(resource.table), until)
@@ -112,7 +112,7 @@ def last_days_of_files(config: CountyConfig, county: County) -> Iterator[tuple[P
                 and resource.commitment
                 and resource.commitment.binds(resource.table, resource.salt)
             ):
-                for suffix in (".csv", SALT_SUFFIX):
+                for suffix in (Path(resource.path).suffix, SALT_SUFFIX):
                     yield _private_file(config, village, resource, suffix), until
 
 

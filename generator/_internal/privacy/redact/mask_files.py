@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterator
 
-from generator._internal.formats.csv_text import format_csv
-from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.formats.csv_text import format_csv, rows_as_written, split_table
+from generator._internal.formats.decode_text import decode_or_none, encoded_like
 from generator._internal.formats.text_piece import Piece
 from generator._internal.privacy.detectors.named_facts import IsAllowed, hits_beside, masked_cells
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
@@ -27,28 +25,24 @@ def masked_file(name: str, content: bytes, is_allowed: IsAllowed) -> bytes | Non
     )
     if masked is None or masked == text:
         return None if masked is None else content
-    return ((_BOM if content.startswith(_BOM.encode()) else "") + masked).encode()
+    return encoded_like(masked, content)
 
 
 def _masked_csv(text: str, is_allowed: IsAllowed) -> str | None:
-    lines = list(io.StringIO(text, newline=""))
-    reader, output = csv.reader(lines, strict=True), io.StringIO(newline="")
-    headings: list[str] = []
-    lines_done = 0
-    try:
-        for row in reader:
-            source, lines_done = "".join(lines[lines_done : reader.line_num]), reader.line_num
-            headings = headings or row
-            cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
-            if (masked := masked_cells(cells, is_allowed)) == row:
-                output.write(source)
-                continue
-            output.write(
-                format_csv([masked], "\r\n").removesuffix("\r\n") + source[len(source.rstrip("\r\n")) :]
-            )
-    except csv.Error:
+    table = split_table(text)
+    if table is None:
         return None
-    return output.getvalue()
+    separator, rows, position = table
+    labels, output = rows[position] if position >= 0 else [], []
+    for index, (row, source) in enumerate(rows_as_written(text, separator)):
+        headings = labels if index > position else []
+        cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
+        if (masked := masked_cells(cells, is_allowed)) == row:
+            output.append(source)
+            continue
+        line = format_csv([masked], "\r\n", separator=separator).removesuffix("\r\n")
+        output.append(line + source[len(source.rstrip("\r\n")) :])
+    return "".join(output)
 
 
 def _masked_yaml(text: str, is_allowed: IsAllowed) -> str | None:

@@ -104,7 +104,8 @@ class _VillageMasker:
         """Return a resource with its cells, and the bytes that are offered for download, masked."""
         content = resource.committed
         is_table = not resource.item.is_document
-        text = decode_or_none(content) if content else None
+        # Only a canonical file has the headings and cells that are shown.
+        text = decode_or_none(content) if content and resource.table.written is None else None
         # A document may write its text as escapes.
         if text and (is_table or "\\" not in text) and not may_name(text, is_table=is_table):
             return resource

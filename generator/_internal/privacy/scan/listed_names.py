@@ -26,7 +26,8 @@ def names_listed(text: str, content: bytes, schema: TableSchema) -> bool:
     person = schema.name_of("person")
     if not (person and content and text):
         return False
-    rows = named_cells(content, [person])
+    headings = (person, *schema.field_named(person).aliases)
+    rows = next((found for name in headings if (found := named_cells(content, [name])) is not None), None)
     if rows is not None:
         names = [normalise_label(name) for _line, (name,) in rows]
     elif without_any_name(text) != text:
@@ -58,7 +59,9 @@ def listed_name_leaks(
         item = config.catalogue.versions[items[title]][-1] if title in items else None
         if item is not None and item.is_private:
             lists = (
-                read_bytes(str(p), "") for p in (private / folder / item.name).glob("*.csv") if p.is_file()
+                read_bytes(str(p), "")
+                for p in (private / folder / item.name).glob("*.[cC][sS][vV]")
+                if p.is_file()
             )
             if any(isinstance(one, bytes) and names_listed(note, one, item.schema) for one in lists):
                 yield Leak(file, LISTED_NAME, severity, line, NOTE)

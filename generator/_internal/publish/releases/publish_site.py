@@ -397,5 +397,7 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
         else b""
     )
     known_purges = {note.digest for note in county_erasures(config.root, private)}
-    if (problem := stale_lists_problem(log.entries, known_purges, redone)) and any(private.rglob("*.csv")):
+    if (problem := stale_lists_problem(log.entries, known_purges, redone)) and any(
+        private.rglob("*.[cC][sS][vV]")
+    ):
         raise SetupError(_("没有发布：{problem}").format(problem=problem))
