@@ -50,7 +50,7 @@ def corrections(county: Path) -> list[tuple[str, str]]:
     report = json.loads(
         cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county).stdout
     )
-    return sorted((one["file"].removeprefix(f"{VILLAGE}/"), one["kind"]) for one in report["corrections"])
+    return sorted((one["file"].partition(f"{VILLAGE}/")[2], one["kind"]) for one in report["corrections"])
 
 
 def refused(said: str) -> set[str]:
@@ -129,6 +129,8 @@ def test_every_released_verb_option_and_route_is_still_there(desk: Desk):
 @pytest.mark.parametrize(
     ("address", "words", "total", "counted_twice"),
     [
+        ("debts/2026Q3", "用机农户七户", "24,200", "48,400"),
+        ("subsidy/2026Q3--elderly", "田某甲", "250 元", "500 元"),
         ("cadre_pay/2026Q3", "其中：文书", "21,600", "26,100"),
         ("water/2026-09", "其中：养殖场（水费 60.00 元）", "二组", "354.00"),
     ],
@@ -141,15 +143,38 @@ def test_a_table_with_a_total_or_a_breakdown_stays_online_and_counts_nothing_twi
     assert (words in text, total in text, counted_twice in text) == (True, True, False)
 
 
+@pytest.mark.parametrize("release", ["172c05c"])
+def test_what_an_upgrade_withdraws_or_rewrites_is_on_record_and_what_was_never_shown_is_not(county: Path):
+    assert corrections(county) == [
+        ("cadre_pay/2026Q3.csv", "改动"),
+        ("finance/2026-09.csv", "整份撤下"),
+        ("subsidy/2026Q3--elderly.csv", "改动"),
+        ("water/2026-08.csv", "整份撤下"),
+        ("water/2026-09.csv", "改动"),
+    ]
+    assert page(county, "corrections").count("程序升级以后查得更严了") == 2
+
+
 def test_a_withdrawal_stays_on_record_when_the_server_publishes_first_and_the_table_returns(tmp_path: Path):
     repo = unpack_county("172c05c", tmp_path)
     publish(repo)
+    assert "田某甲" in page(repo.root, "subsidy/2026Q3--elderly")
 
     cunwu("upgrade", "--apply", repo.root)
     publish(repo)
 
     assert [kind for path, kind in corrections(repo.root) if "cadre_pay" in path] == ["改动", "整份撤下"]
     assert "其中：文书" in page(repo.root, "cadre_pay/2026Q3")
+
+
+def test_without_apply_it_names_the_records_that_will_not_pass_and_changes_nothing(tmp_path: Path):
+    repo = unpack_county("172c05c", tmp_path)
+
+    done = cunwu("upgrade", repo.root)
+
+    assert refused(done.stdout) == {"finance/2026-09.csv", "water/2026-07.csv", "water/2026-08.csv"}
+    assert "+一组；其中：养殖场（水费 60.00 元）,180.00" in done.stdout
+    assert done.returncode == 0 and not repo.git("status", "--porcelain")
 
 
 def test_records_are_judged_by_the_schemas_that_the_upgrade_brings(tmp_path: Path):
@@ -166,6 +191,23 @@ def test_a_breakdown_is_left_alone_where_the_rewritten_table_would_not_pass(tmp_
 
     assert "water/2026-09.csv" in refused(cunwu("upgrade", "--apply", repo.root).stdout)
     assert not repo.git("status", "--porcelain", f"{VILLAGE}/water")
+
+
+@pytest.mark.parametrize("verb", ["upgrade --apply", "privacy seal"])
+def test_a_seal_that_counted_the_total_row_is_renewed(tmp_path: Path, verb: str):
+    root = unpack_county("172c05c", tmp_path).root
+
+    cunwu(*verb.split(), cwd=root)
+
+    assert '金额: "250.00"' in (root / VILLAGE / "subsidy/2026Q3--elderly.sealed.yaml").read_text("utf-8")
+
+
+def test_an_upgrade_does_not_seal_a_list_that_somebody_changed(tmp_path: Path):
+    repo = unpack_county("172c05c", tmp_path)
+    edit(tmp_path / "county-private" / VILLAGE / "subsidy/2026Q3--elderly.csv", "田某甲", "田某丙")
+
+    assert "[seal-stale]" in cunwu("upgrade", "--apply", repo.root).stdout
+    assert not repo.git("status", "--porcelain", f"{VILLAGE}/subsidy")
 
 
 def test_a_set_up_error_is_named_beforehand(tmp_path: Path):

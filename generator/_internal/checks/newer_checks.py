@@ -25,10 +25,16 @@ _GAINED = {
 }
 
 
-def is_newly_refused(resource: Resource, catalogue: Catalogue) -> bool:
+def is_newly_refused(resource: Resource, package: Package, catalogue: Catalogue) -> bool:
     """Return whether 0.1 may have shown a ``resource`` that is held back now."""
     codes = {finding.code for finding in resource.findings if finding.is_error}
     codes -= {*_NEWER_CODES, _GAINED.get(resource.item.name, "")}
+    earlier = (other for other in package.resources if other.period.end <= resource.period.end)
+    if any(other.table.written is not None for other in earlier):
+        # The figures that it is compared with may have lost a total row, which 0.1 counted in.
+        codes -= {"continuity", "cross-total"}
+    if resource.table.written is not None:
+        codes.discard("running-balance")
     # In 0.1 a condition on anything but text never matched.
     return not codes or (codes.isdisjoint(RECORDS) and any(_typed_conditions(resource.item, catalogue)))
 

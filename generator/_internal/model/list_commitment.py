@@ -40,12 +40,31 @@ class ListCommitment:
 
     def binds(self, table: Table, salt: str) -> bool:
         """Return whether this commits to the values of ``table``, in the current format or that of 0.1."""
+        if self.rows > len(table) and (literal := _with_total_rows(table)) is not None:
+            table = literal
         expected = commitment_of(table, salt)
         same_root = replace(self, root=expected.root)
         if same_root != expected and same_root != replace(expected, standard={}, groups={}):
             return False
         roots = (root_of(replace(table, texts=texts), bytes.fromhex(salt)) for texts in _spellings(table))
         return self.root == expected.root or self.root in roots
+
+
+def _with_total_rows(table: Table) -> Table | None:
+    """Return a list as 0.1 sealed it, its total rows among the persons; None if 0.1 could not read it."""
+    if not table.written:
+        return None
+    lines = range(len(next(iter(table.written.values()))))
+    values = {}
+    for column in table.schema.fields:
+        texts = table.written.get(column.name, [""] * len(lines))
+        try:
+            values[column.name] = [
+                Decimal(text) if text and column.is_numeric else text or None for text in texts
+            ]
+        except ArithmeticError:
+            return None
+    return Table(table.schema, values=values, texts=table.written, lines=lines)
 
 
 def _spellings(table: Table) -> Iterator[Mapping[str, Sequence[str]]]:

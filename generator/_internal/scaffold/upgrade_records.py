@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -17,15 +17,17 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_of
-from generator._internal.importer.write.fold_of_which import fold_of_which
+from generator._internal.importer.write.stray_rows import without_stray_rows
 from generator._internal.messages import use_language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
+from generator._internal.model.list_commitment import commitment_of
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.privacy.scan.privacy_gate import finding_of
+from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import VillageFiles, list_files, walk_county
 from generator._internal.reports.county_check import CheckJob, CheckWorker
 from generator._internal.scaffold.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
@@ -75,12 +77,15 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
     village, logged = task
     published, listing = dict(_published(logged)), list_files(village, worker.config)
     with use_language(worker.language):
-        held = _held_back(worker, village, listing, {})
+        resources = _checked(worker, village, listing, {})
+        held = _held_back(resources)
         folded: dict[str, bytes] = {}
-        steps = []
+        steps = list(_renewed_commitments(worker.config, resources))
         for path, resource in list(held.items()):
-            if published.get(record_name(resource)) == resource.sha256 and (new := fold_of_which(resource)):
-                then = _held_back(worker, village, listing, {**folded, path: new})
+            if published.get(record_name(resource)) == resource.sha256 and (
+                new := without_stray_rows(resource)
+            ):
+                then = _held_back(_checked(worker, village, listing, {**folded, path: new}))
                 if then.keys() <= held.keys() - {path}:
                     held, folded[path] = then, new
                     steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
@@ -101,10 +106,24 @@ def _published(logged: str) -> Iterator[tuple[str, str]]:
             yield record, last.digest
 
 
-def _held_back(
+def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) -> Iterator[UpgradeStep]:
+    """Yield a commitment for each list whose total row 0.1 counted in: its totals outlast the names."""
+    for resource in resources:
+        old, table, salt = resource.commitment, resource.table, resource.salt
+        if old and salt and not resource.is_held_back and old.rows != len(table) and old.binds(table, salt):
+            path = config.settings.content / resource.village.folder / record_name(resource)
+            new = commitment_text(commitment_of(table, salt)).encode()
+            yield UpgradeStep(config.display_path(path), FileAction.CHANGED, old.written, new)
+
+
+def _held_back(resources: Sequence[Resource]) -> dict[str, Resource]:
+    return {resource.path: resource for resource in resources if resource.is_held_back}
+
+
+def _checked(
     worker: CheckWorker, village: Village, listing: VillageFiles, contents: Mapping[str, bytes]
-) -> dict[str, Resource]:
-    """Return by path the resources that are held back if the files named in ``contents`` hold those bytes."""
+) -> Sequence[Resource]:
+    """Return the checked resources of a village if the files named in ``contents`` hold those bytes."""
     files = tuple(
         file.holding(contents[file.display_path]) if file.display_path in contents else file
         for file in listing.files
@@ -112,4 +131,4 @@ def _held_back(
     package = worker.package_reader.read_package(village, replace(listing, files=files))
     resources = check_tables(package, worker.config, worker.as_of).resources
     clear_balance_cache()
-    return {resource.path: resource for resource in resources if resource.is_held_back}
+    return resources

@@ -98,7 +98,7 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
 
 def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     if records.steps:
-        yield _("「其中」的行原来在总数里多算了一遍，现在并进上一行；这会列入更正记录，提交时请写明原因：")
+        yield _("「合计」「其中」的行原来在总数里多算了一遍，照下面改；这会列入更正记录，提交时请写明原因：")
     for step in records.steps:
         yield from _diff(step)
     if records.errors:

@@ -63,6 +63,8 @@ def write_commitment(
     if (
         resource.commitment is not None
         and resource.salt
+        # Version 0.1 counted a total row as a person.
+        and resource.commitment.rows == len(resource.table)
         and resource.commitment.binds(resource.table, resource.salt)
     ):
         return None

@@ -104,7 +104,8 @@ class ShownAspects:
         obligation = village_data.obligations.get(resource.path)
         register = register_aspects(lines, is_required=village_data.config.settings.requires_register)
         if resource.is_held_back:
-            newly = "yes" if is_newly_refused(resource, village_data.config.catalogue) else ""
+            package = village_data.checked_village.package
+            newly = "yes" if is_newly_refused(resource, package, village_data.config.catalogue) else ""
             held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource), newly=newly)
             return ",".join(filter(None, (held, register)))
         look, omits_content = self._template_effect(village_data, resource)

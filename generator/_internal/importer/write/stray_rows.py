@@ -1,9 +1,15 @@
-"""Moves rows that begin with 其中 ("of which") into the remark of the row that they break down."""
+"""Rewrites a table without the rows that only repeat others.
+
+A total goes. A row that begins with 其中 ("of which") moves into the remark of the row that it breaks down.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from itertools import pairwise
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.formats.cells.units import money_factor
 from generator._internal.importer.write.edit_csv import EditableCsv, read_rows, written_rows
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
@@ -11,16 +17,16 @@ from generator._internal.model.table import ZERO, Table
 _REMARK = "备注"
 
 
-def fold_of_which(resource: Resource) -> bytes | None:
-    """Return a public table's bytes without its stray 其中 rows; None without any, or where one is in doubt.
+def without_stray_rows(resource: Resource) -> bytes | None:
+    """Return a public table's bytes without its stray rows; None without any, or where one is in doubt.
 
     A ledger's balances have counted such a row as a payment: only the passbook can tell whether it is one.
     """
     table = resource.table
-    places = (finding.place for finding in resource.findings if finding.code == "of-which-stray")
-    labels = {table.lines.index(place.line): place.column or "" for place in places}
+    totals, breakdowns = _labels(resource, "total-stray"), _labels(resource, "of-which-stray")
+    labels = totals | breakdowns
     rows = read_rows(resource.committed, table.schema) if labels and resource.committed else None
-    if rows is None or table.schema.name_of("balance"):
+    if rows is None or resource.item.has_check(RunningBalance):
         return None
     # Rows are found by their index, so the reader must have left out none above them.
     if any(
@@ -29,15 +35,38 @@ def fold_of_which(resource: Resource) -> bytes | None:
     ):
         return None
     cells = dict(enumerate(map(list, rows.rows)))
-    for whole, parts in _parts_by_whole(labels).items():
+    for before, total in pairwise((-1, *sorted(totals))):
+        spans = (range(before + 1, total), range(len(table)))
+        if total + 1 in breakdowns or rows.cell(total, rows.column):
+            return None
+        if not any(_is_sum(table, total, set(span) - labels.keys()) for span in spans):
+            return None
+        del cells[total]
+    for whole, parts in _parts_by_whole(breakdowns).items():
         for part in parts:
-            if rows.cell(part, rows.column) or not _is_within(table, part, whole):
+            if part in totals or rows.cell(part, rows.column) or not _is_within(table, part, whole):
                 return None
             column = rows.header.index(_REMARK if _REMARK in rows.header else labels[part])
             texts = (cells[whole][column], _remark(rows, part, whole, labels[part]))
             cells[whole][column] = "；".join(filter(None, texts))
             del cells[part]
     return written_rows(rows, [rows.header, *cells.values()])
+
+
+def _labels(resource: Resource, code: str) -> dict[int, str]:
+    """Return the column of each finding ``code``, by the index of its row."""
+    places = (finding.place for finding in resource.findings if finding.code == code)
+    return {resource.table.lines.index(place.line): place.column or "" for place in places}
+
+
+def _is_sum(table: Table, total: int, entries: Collection[int]) -> bool:
+    """Return whether all the money in row ``total`` adds up; rates and months are not added."""
+    figures = [field for field in table.schema.fields if field.is_numeric and field.role != "standard"]
+    money = [field for field in figures if field.role == "amount"] or [
+        field for field in figures if money_factor(field.unit)
+    ]
+    columns = [amounts for field in money or figures if (amounts := table.amounts(field.name))[total]]
+    return bool(columns) and all(cells[total] == sum(cells[row] for row in entries) for cells in columns)
 
 
 def _parts_by_whole(labels: Mapping[int, str]) -> Mapping[int, Sequence[int]]:
