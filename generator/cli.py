@@ -23,8 +23,8 @@ try:
     from generator._internal.commands.click_messages import translate_click, translate_usage
     from generator._internal.messages import N_, _, use_language
     from generator._internal.messages.languages import SOURCE, Language
-    from generator._internal.model.finding import HaltError, SetupError
-    from generator._internal.system.disk_errors import disk_problem
+    from generator._internal.model.finding import SetupError
+    from generator._internal.system.disk_errors import problem_text
 except Exception:
     exit_crashed()
 
@@ -89,6 +89,10 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
     },
     N_("县管理员：管服务器"): {
         "install-server": ("server.install_server", N_("在自己的服务器上装好：推送进来就检查、生成、发布")),
+        "deploy": (
+            "server.deploy",
+            N_("一次做完查个人信息、生成、核对、发布、登记；钩子和流水线用它：cunwu deploy /srv/cunwu"),
+        ),
         "publish": (
             "server.publish",
             N_("发布：核对后一次切换到新的网站，记入公开日志：cunwu publish /srv/cunwu"),
@@ -265,14 +269,8 @@ def _run_verb() -> None:
             translate_usage(verbs)
             verbs.help = _(_HELP)
             verbs()
-    except HaltError as error:
-        click.echo(str(error), err=True)
-        raise SystemExit(3) from None
-    except SetupError as error:
-        click.echo(_("设置有误：{problem}").format(problem=error), err=True)
-        raise SystemExit(3) from None
-    except OSError as error:
-        message = disk_problem(error)
+    except (SetupError, OSError) as error:
+        message = problem_text(error)
         if message is None:
             raise
         click.echo(message, err=True)

@@ -9,6 +9,7 @@ from collections import Counter
 
 import pytest
 
+from generator._internal.git.remote.push_outcome import FORMER_SENTENCES
 from generator._internal.messages import WORDING, Wording
 from tests.catalogue import MARKS, POT, ROOT, extract_catalogue
 
@@ -105,10 +106,7 @@ _DATA = {
     "其中：",
     "原表未注明",
     "张贴止",
-    "== 生成",
-    "== 登记",
-    "有的网页还是以前的样子",
-    "没有发布，网站保持原样",
+    *FORMER_SENTENCES,
     "现金",
     "某某",
     "已",

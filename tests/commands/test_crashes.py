@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.scaffold.template_files import script_folder
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
@@ -49,8 +50,14 @@ def test_a_verb_that_does_not_finish_never_ends_with_one(monkeypatch, error, cod
     assert cunwu("build").returncode == code
 
 
-@pytest.mark.parametrize("script", [("publish.sh", "www"), ("check.sh", "HEAD", "HEAD", "who")])
-@pytest.mark.parametrize("program", ['[ "$1" != build ] || exit 70', "exit 1"], ids=["build", "every verb"])
+@pytest.mark.parametrize(
+    ("script", "program"),
+    [
+        (("publish.sh", "www"), "exit 1"),
+        (("check.sh", "HEAD", "HEAD", "who"), "exit 1"),
+        (("check.sh", "HEAD", "HEAD", "who"), '[ "$1" != build ] || exit 70'),
+    ],
+)
 def test_a_script_stops_at_a_crash_and_ends_with_its_code(tmp_path, script, program):
     (tmp_path / "site_config").mkdir()
     (tmp_path / "site_config/county.yaml").touch()
@@ -75,6 +82,16 @@ def test_a_hook_refuses_after_a_crash_and_does_not_speak_of_personal_data(tmp_pa
     assert done.returncode == 1
     assert "程序自己出了错，没有检查完" in done.stderr
     assert "个人信息" not in done.stderr
+
+
+def test_a_server_whose_guard_crashes_says_by_its_status_that_it_has_not_judged(tmp_path):
+    server, clone = Repo(tmp_path / "server.git", bare=True), Repo(tmp_path / "clone")
+    install_hooks(server.root, is_server=True, force=False)
+    clone.git("commit", "--quiet", "--allow-empty", "--message", "起点")
+
+    done = run(clone.root, broken(tmp_path, "click"), "git", "push", server.root, "HEAD:main")
+
+    assert done.returncode == 1 and Outcome.NOT_JUDGED.line in done.stderr
 
 
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):

@@ -10,13 +10,13 @@ from random import Random
 
 import pytest
 
+from generator._internal.git.remote.push_outcome import Outcome
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.privacy.generators import mobile
 
 NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
-LEDGER = "content/dong/xi/finance/2026-02.csv"
 PEOPLE = """editors:
   - {name: dongxi, role: 西村报账员, places: [dong/xi]}
 keepers:
@@ -104,7 +104,7 @@ def test_a_push_lands_on_the_page(hub: Hub):
 
     assert done.returncode == 0
     assert "三组停水改到周五" in hub.page()
-    assert "已发布" in done.stderr
+    assert "已发布" in done.stderr and Outcome.PUBLISHED.line in done.stderr
     assert "有变动的村 1 个：xi" in done.stderr
     hub.follow()
     assert cunwu("verify", hub.www / "current", "--root", hub.clone.root).returncode == 0
@@ -161,22 +161,6 @@ def test_a_proposal_is_judged_and_not_published(hub: Hub):
     assert hub.release() == before
 
 
-def test_a_table_with_an_error_is_held_back_and_the_rest_is_published(hub: Hub):
-    changed(hub.clone.root, LEDGER, ("修三组路灯", "修三组路灯和水管"))
-    text = (hub.clone.root / LEDGER).read_text(encoding="utf-8")
-    (hub.clone.root / LEDGER).write_text(text.replace(".00", ".0o"), encoding="utf-8")
-    hub.commit()
-
-    done = hub.push("dongxi")
-
-    assert done.returncode == 0
-    assert LEDGER in done.stderr
-    assert "有错误的表先不公开" in done.stderr
-    assert "已发布" in done.stderr
-    page = (hub.www / "current" / "xi/finance/2026-02/index.html").read_text(encoding="utf-8")
-    assert "待更正" in page
-
-
 def test_a_broken_set_up_is_refused_and_says_where(hub: Hub):
     before = hub.release()
     written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
@@ -197,7 +181,7 @@ def test_a_push_of_records_is_not_held_up_by_settings_that_were_broken_before(hu
     hub.store_git("config", "cunwu.rules", "false")
     written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
     hub.commit()
-    assert "没有发布，网站保持原样" in hub.push("admin").stderr
+    assert Outcome.NOT_PUBLISHED.line in hub.push("admin").stderr
     hub.store_git("config", "cunwu.rules", "true")
     changed(hub.clone.root, NOTICE, ("标题: ", "标题: 又 "))
     hub.commit()

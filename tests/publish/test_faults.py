@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import subprocess
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from random import Random
 
@@ -17,20 +15,8 @@ from generator._internal.system.file_lock import file_lock
 from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.git.repositories import Repo
-from tests.support.publish.machines import ssh_server, wait_for_calls
+from tests.support.publish.machines import small_disk, ssh_server, wait_for_calls
 from tests.support.publish.places import LEDGER, PROGRAM, Place, kill_at, seconds_of
-
-
-@contextmanager
-def small_disk(folder: Path, size: str) -> Iterator[None]:
-    """Mount a disk of ``size`` on ``folder``; the tests must be run by root."""
-    folder.mkdir()
-    subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", str(folder)], check=True)
-    try:
-        yield
-    finally:
-        subprocess.run(["umount", "--lazy", str(folder)], check=True)
-
 
 # One chance, the same in every run, in `make test`; many in the soak.
 TURNS = [pytest.param(2, id="few"), pytest.param(12, id="many", marks=pytest.mark.soak)]

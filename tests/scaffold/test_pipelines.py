@@ -14,6 +14,7 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
+from generator._internal.commands.server.deploy_county import NOT_SCANNED
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files
 from generator._internal.scaffold.template_files import HOSTS
 from generator.cli import VERBS, verbs
@@ -29,7 +30,7 @@ SCHEMAS = {
     FILES / "gitlab.yml": "vendor.gitlab-ci",
     ROOT / "action.yml": "vendor.github-actions",
 }
-TEXTS = [*SCHEMAS, FILES / "publish.sh", FILES / "check.sh", ROOT / ".pre-commit-hooks.yaml"]
+TEXTS = [*SCHEMAS, FILES / "check.sh", ROOT / ".pre-commit-hooks.yaml"]
 
 
 @pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
@@ -125,10 +126,9 @@ def test_github_is_given_no_packed_copies_and_a_large_site_is_reported(tmp_path:
 
 
 def test_the_scan_before_a_publication_leaves_out_only_what_git_does_not_keep():
-    text = (FILES / "publish.sh").read_text(encoding="utf-8")
     kept_out = set((FILES / "gitignore").read_text(encoding="utf-8").split())
 
-    excluded = set(re.findall(r"--exclude ([a-z.-]+)", text))
+    excluded = set(NOT_SCANNED)
 
     assert {"site", "build", ".venv", ".cache"} <= excluded
     assert {f"/{name}/" for name in excluded - {".git"}} <= kept_out

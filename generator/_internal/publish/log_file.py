@@ -14,11 +14,12 @@ from pathlib import Path
 
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator._internal.git.purge.purge_record import ALLOWED, read_purge_record, verify_record
-from generator._internal.git.run_git import git_output, git_text, try_git
+from generator._internal.git.remote.remote_sync import remote_of, upstream_branch, with_prompts
+from generator._internal.git.run_git import git_error_message, git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.history.county_erasures import ErasureNote, county_erasures
 from generator._internal.messages import _
-from generator._internal.model.finding import SetupError
+from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.log_signatures import NAMESPACE, LogSignature, without_later
 from generator._internal.model.manifest import Manifest
@@ -140,7 +141,8 @@ def open_log(root: Path, served: Path | None) -> LogFile:
     """
     local = log_files_in(root)
     published = log_files_in(served) if served is not None else LogFile()
-    if is_append_only(published.log, local.log):
+    # Also where the served log was cut inside a line: the repository holds it whole.
+    if local.log.startswith(published.log):
         return _parse(local)
     if is_append_only(local.log, published.log):
         return _parse(published)
@@ -265,36 +267,44 @@ def request_timestamp(line: bytes, address: str) -> bytes:
 def commit_log(root: Path, number: int) -> bool:
     """Commit the log up to line ``number`` and push it; return False where the push fails.
 
-    The commit is rebased onto any that arrived meanwhile. Other changed or staged files are not touched.
     Raises SetupError where git will not commit.
     """
-    from generator._internal.git.remote.remote_sync import remote_of, upstream_branch
-
-    git_text(root, "add", "--", _FILES)
-    identity = {} if git_output(root, "config", "user.email") else _default_identity()
-    if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
-        message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
-        git_text(root, *_config_arguments(identity), "commit", "--quiet", "--message", message, "--", _FILES)
+    commit_lines(root, number)
     branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
     remote = remote_of(root, branch) if branch else None
-    if branch is None or remote is None:
-        return True
-    upstream = upstream_branch(root, branch)
+    try:
+        if branch is not None and remote is not None:
+            push_lines(root, remote, upstream_branch(root, branch))
+    except HaltError:
+        return False
+    return True
+
+
+def commit_lines(root: Path, number: int) -> None:
+    """Commit the log up to line ``number``, and no other file; raises SetupError."""
+    git_text(root, "add", "--", _FILES)
+    if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
+        message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
+        git_text(root, *_identity(root), "commit", "--quiet", "--message", message, "--", _FILES)
+
+
+def push_lines(root: Path, remote: str, upstream: str) -> None:
+    """Push the log's commit, rebased onto any that arrived meanwhile; raises HaltError."""
+    # The server's hook must not publish again for this commit.
+    environment = with_prompts() | {"CUNWU_PUBLISHING": "1"}
     for _try in range(_TRIES):
-        # The server's hook must not publish again for this commit.
-        environment = {"CUNWU_PUBLISHING": "1"}
-        if not try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment).returncode:
-            return True
+        push = try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment)
+        if not push.returncode:
+            return
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
-        if try_git(root, *_config_arguments(identity), *pull).returncode:
+        if try_git(root, *_identity(root), *pull, extra=with_prompts()).returncode:
             try_git(root, "rebase", "--abort")
-            return False
-    return False
+            break
+    raise HaltError(git_error_message(push.stderr))
 
 
-def _default_identity() -> dict[str, str]:
-    return {"user.name": _("发布"), "user.email": "role@desk.invalid"}
-
-
-def _config_arguments(identity: dict[str, str]) -> tuple[str, ...]:
-    return tuple(word for key, value in identity.items() for word in ("-c", f"{key}={value}"))
+def _identity(root: Path) -> tuple[str, ...]:
+    """Return git's options for an account without a name, as most on servers are."""
+    if git_output(root, "config", "user.email"):
+        return ()
+    return ("-c", "user.name=" + _("发布"), "-c", "user.email=role@desk.invalid")

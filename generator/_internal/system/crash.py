@@ -18,13 +18,18 @@ _NOTICE = (
 )
 
 
-def exit_crashed() -> NoReturn:
-    """Print the exception that is being handled, and exit with ``CRASHED``."""
+def print_crash() -> None:
+    """Print the exception that is being handled, and what to do about it."""
     import traceback
 
+    traceback.print_exc()
+    sys.stderr.write(_NOTICE)
+
+
+def exit_crashed() -> NoReturn:
+    """Print the exception that is being handled, and exit with ``CRASHED``."""
     try:
-        traceback.print_exc()
-        sys.stderr.write(_NOTICE)
+        print_crash()
     finally:
         # Also where nothing can be written any more.
         raise SystemExit(CRASHED)

@@ -60,6 +60,15 @@ def disk_problem(error: OSError) -> str | None:
     return None
 
 
+def problem_text(error: Exception) -> str | None:
+    """Return the message for a broken set-up or disk; None for any other error, which is a crash."""
+    if isinstance(error, HaltError):
+        return str(error)
+    if isinstance(error, SetupError):
+        return _("设置有误：{problem}").format(problem=error)
+    return disk_problem(error) if isinstance(error, OSError) else None
+
+
 @contextmanager
 def build_disk_errors(path: str) -> Iterator[None]:
     """Raise HaltError, which says what to do, where a build cannot write ``path``."""
@@ -79,6 +88,7 @@ def build_disk_errors(path: str) -> Iterator[None]:
 @contextmanager
 def publish_disk_errors(target: Path) -> Iterator[None]:
     """Raise SetupError, which says what to do, where a publication cannot write below ``target``."""
+    served = os.path.realpath(target / "current")
     try:
         yield
     except OSError as error:
@@ -89,6 +99,9 @@ def publish_disk_errors(target: Path) -> Iterator[None]:
             **dict.fromkeys((errno.EACCES, errno.EPERM), _("没有写的权限：请管理员改好权限，再运行一次")),
         }
         reason = reasons.get(error.errno or 0, os.strerror(error.errno or 0))
-        raise SetupError(
-            _("没有发布，网站保持原样。{path}：{reason}").format(path=error.filename or target, reason=reason)
-        ) from None
+        message = (
+            _("没有发布，网站保持原样。{path}：{reason}")
+            if served == os.path.realpath(target / "current")
+            else _("网站已经换好，但没有收拾完。{path}：{reason}")
+        )
+        raise SetupError(message.format(path=error.filename or target, reason=reason)) from None

@@ -110,6 +110,34 @@ def verify(
     skips_lists: bool = False,
 ) -> None:
     """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
+    findings = verify_and_report(
+        site,
+        root,
+        older=older,
+        head=head,
+        authority=authority,
+        skips_history=skips_history,
+        skips_lists=skips_lists,
+        reads_all=reads_all,
+        form=form,
+    )
+    if any(finding.is_error for finding in findings):
+        raise SystemExit(1)
+
+
+def verify_and_report(
+    site: str | None,
+    root: Path,
+    *,
+    older: Path | None = None,
+    head: str = "",
+    authority: Path | None = None,
+    skips_history: bool = False,
+    skips_lists: bool = False,
+    reads_all: bool = False,
+    form: str = "text",
+) -> list[Finding]:
+    """Check ``site`` as the command's options say, and print and return the findings."""
     withheld: set[str] = set()
     read, names, folder = _open_site(site, root, withheld)
     log = read(LOG) if site else _bytes_at(root / LOG)
@@ -174,8 +202,7 @@ def verify(
             _("其中 {count} 个文件核对过，以后没有改动，这次没有重读（全部重读：--all）").format(count=unread)
         )
     _print_report(findings, [*notes, *skipped], form, is_whole=not skipped)
-    if any(finding.is_error for finding in findings):
-        raise SystemExit(1)
+    return findings
 
 
 def _today(root: Path) -> date:

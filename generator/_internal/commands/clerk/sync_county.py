@@ -18,6 +18,7 @@ from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of
+from generator._internal.git.remote.push_outcome import Outcome, read_outcome, without_status
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote
 from generator._internal.git.remote.remote_sync import (
     CARRIED,
@@ -45,10 +46,7 @@ _TRIES = 5
 def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> None:
     """Exchange commits with the remote, or with the one at ADDRESS from now on; exit 1 if anything stays."""
     if receipts:
-        private = os.environ.get("CUNWU_PRIVATE", "")
-        private_sync = CarryAlong(root, load_settings(root, needs_private=False), private)
-        private_sync.exchange_receipts(is_publisher=True, repairs=bool(os.environ.get("CUNWU_NIGHT")))
-        _report(private_sync)
+        fetch_receipts(root, os.environ.get("CUNWU_PRIVATE", ""), repairs=bool(os.environ.get("CUNWU_NIGHT")))
     elif before_push:
         try:
             settings = load_settings(root, needs_private=False)
@@ -60,6 +58,13 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
         private_sync.note_arrival(address)
     elif not _sync(root, address):
         raise SystemExit(1)
+
+
+def fetch_receipts(root: Path, address: str, *, repairs: bool) -> None:
+    """Fetch the receipts that a publication needs from the lists' repository at ``address``."""
+    private_sync = CarryAlong(root, load_settings(root, needs_private=False), address)
+    private_sync.exchange_receipts(is_publisher=True, repairs=repairs)
+    _report(private_sync)
 
 
 def _sync(root: Path, address: str) -> bool:
@@ -84,7 +89,7 @@ def _sync(root: Path, address: str) -> bool:
     output = "\n".join(private_sync.server_output)
     if has_new_commits:
         has_arrived, output = _push(repo_root, remote, f"{branch}:{upstream}", tracked)
-        click.echo(output, nl=False, err=True)
+        click.echo("".join(without_status(output.splitlines(keepends=True))), nl=False, err=True)
         if not has_arrived:
             return False
     # The server has committed the log meanwhile.
@@ -103,13 +108,11 @@ def _sync(root: Path, address: str) -> bool:
         unsynced.append(_("送到了，但服务器的钩子没有运行，没有发布：请管理员运行 cunwu doctor"))
     for line in unsynced:
         click.echo(line, err=True)
-    # A hook that runs after the push cannot fail it, so its output is the only sign.
-    lines = (line.removeprefix("remote:").strip() for line in output.splitlines())
-    is_refused = any(line.startswith(_("没有发布")) for line in lines)
+    outcome = read_outcome(output.splitlines())
     proof = publication_proof(
-        root, settings, address, output, has_sent=has_new_commits or private_sync.has_sent
+        root, settings, address, outcome, has_sent=has_new_commits or private_sync.has_sent
     )
-    if unsynced or private_sync.notes or is_refused:
+    if unsynced or private_sync.notes or outcome is Outcome.NOT_PUBLISHED:
         return False
     click.echo(proof.message, err=proof.has_failed)
     return not proof.has_failed
@@ -170,5 +173,5 @@ def _sync_private(private_sync: CarryAlong, *, publishes: bool) -> None:
 
 
 def _report(private_sync: CarryAlong) -> None:
-    for line in (*private_sync.server_output, *private_sync.notes):
+    for line in (*without_status(private_sync.server_output), *private_sync.notes):
         click.echo(line, err=True)

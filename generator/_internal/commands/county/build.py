@@ -74,19 +74,13 @@ def build(
     is_whole: bool,
 ) -> None:
     """Build what changed and say what was done."""
-    started = time.monotonic()
     if content_from and not scheduler:
         raise click.UsageError(_("--content-from 要和 --scheduler 一起用"))
     if address and not scheduler:
         raise click.UsageError(
             _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
         )
-    from generator._internal.build.build_county import run_build
     from generator._internal.build.workers.executors import ProcessPool
-
-    def build_date(settings: Settings) -> date:
-        report_pinned_day(as_of, settings)
-        return effective_date(as_of, settings.as_of)
 
     executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
     if scheduler:
@@ -99,6 +93,27 @@ def build(
             notify=lambda text: click.echo(text, err=True),
             deliver=_staging(root, address, endpoint) if address else None,
         )
+    report = build_and_report(root, executor, as_of=as_of, wait=wait, is_whole=is_whole)
+    if report.failures or report.errors:
+        raise SystemExit(1)
+
+
+def build_and_report(
+    root: Path,
+    executor: BuildExecutor,
+    *,
+    as_of: date | None = None,
+    wait: float = LOCK_TIMEOUT,
+    is_whole: bool = False,
+) -> BuildReport:
+    """Build what changed, and print and return the report."""
+    started = time.monotonic()
+    from generator._internal.build.build_county import run_build
+
+    def build_date(settings: Settings) -> date:
+        report_pinned_day(as_of, settings)
+        return effective_date(as_of, settings.as_of)
+
     report = run_build(
         root,
         BuildPaths.below(root),
@@ -112,14 +127,13 @@ def build(
     )
     clear_expired_posters(root)
     print_report(report, time.monotonic() - started)
-    # The other villages are to be published, so the exit code cannot report a crash in one to the script.
+    # By this file a county's own ci/publish.sh of an earlier version tells a crash from bad records.
     crash_marker = BuildPaths.below(root).states / "crashed"
     if report.failures:
         crash_marker.touch()
     else:
         crash_marker.unlink(missing_ok=True)
-    if report.failures or report.errors:
-        raise SystemExit(1)
+    return report
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:

@@ -106,7 +106,6 @@ def publish(
     dropped: tuple[str, ...] = (),
 ) -> None:
     """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
-    started = time.monotonic()
     mirrors = mirror_targets(address, endpoint, machine, ssh)
     config, county = load_county(root)
     _require_branch_options(config, branch, remote, forgets=forgets)
@@ -121,7 +120,22 @@ def publish(
         only_changes=only_changes,
         county=county,
     )
-    options = replace(options, dropped=dropped, outdated=partial(outdated_folders, BuildPaths.below(root)))
+    result = publish_and_report(config, target, replace(options, dropped=dropped))
+    if isinstance(result, ReleaseProblems):
+        raise SystemExit(1)
+    if pushes:
+        push_log(root, result.number)
+    copy_to_mirrors(result.folder, mirrors, config)
+    if branch:
+        _copy_to_branch(root, result, branch, remote, forgets=forgets)
+
+
+def publish_and_report(
+    config: CountyConfig, target: Path, options: PublishOptions
+) -> PublishResult | UnchangedSite | ReleaseProblems:
+    """Publish the built site, and print and return what came of it."""
+    started, root = time.monotonic(), config.root
+    options = replace(options, outdated=partial(outdated_folders, BuildPaths.below(root)))
     with publish_disk_errors(target):
         result = _publish_or_hold(config, target, options)
         note_target(root, target)
@@ -129,18 +143,14 @@ def publish(
         # Pages may have been damaged since they were built: the next build checks every one.
         BuildPaths.below(root).overview.unlink(missing_ok=True)
         print_refusal(result)
-        raise SystemExit(1)
+        return result
     if isinstance(result, UnchangedSite):
         _print_unchanged(result, target)
     else:
-        _print_published(result, time.monotonic() - started, authority, target)
+        _print_published(result, time.monotonic() - started, options.tsa_url, target)
     for line in notice_lines(result.notice, target):
         click.echo(line, err=True)
-    if pushes:
-        push_log(root, result.number)
-    copy_to_mirrors(result.folder, mirrors, config)
-    if branch:
-        _copy_to_branch(root, result, branch, remote, forgets=forgets)
+    return result
 
 
 def _publish_or_hold(

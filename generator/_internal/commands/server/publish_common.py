@@ -78,10 +78,15 @@ def publish_options(
         keep=keep,
         is_whole=is_whole,
         only_changes=only_changes,
-        waiting=lambda process: click.echo(_("另一次发布正在进行，等它结束"), err=True),
+        waiting=say_waiting,
         county=county,
         pushes=known_pushes(config.root, os.environ),
     )
+
+
+def say_waiting(_process: str) -> None:
+    """Say that another publication holds the lock."""
+    click.echo(_("另一次发布正在进行，等它结束"), err=True)
 
 
 def print_publication(done: PublishResult, tsa_url: str = "") -> None:

@@ -22,12 +22,13 @@ from generator._internal.desk.sync.follow_purge import Purge, purges_in, sweep
 from generator._internal.desk.sync.hand_back import hand_back, is_about_reviewers, note_causes, own_commits
 from generator._internal.desk.sync.merge_remote import MergeConflictError, RemoteMerge
 from generator._internal.desk.sync.publisher_state import CONFLICT, ERASED, REFUSED, PublisherState
-from generator._internal.desk.sync.server_clone import ServerClone, ServerError, is_refusal, is_unpublished
+from generator._internal.desk.sync.server_clone import ServerClone, ServerError, is_refusal
 from generator._internal.desk.sync.sync import Sync
 from generator._internal.git.commit_messages import CommitMessage
 from generator._internal.git.purge.erased_history import prune, stored_remains
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import catch_up
+from generator._internal.git.remote.push_outcome import Outcome, is_unpublished, read_outcome
 from generator._internal.git.remote.remote_sync import PushResult, merge_base, refs_below, refs_holding
 from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.run_git import git_output
@@ -310,8 +311,9 @@ class Publisher:
 
     def _note_answer(self, result: PushResult, moment: datetime) -> None:
         has_failed = is_unpublished(result.output_lines)
-        if has_failed:
+        if has_failed or read_outcome(result.output_lines) is Outcome.UNLOGGED:
             log_problem("\n".join(result.output_lines))
+        if has_failed:
             self._retry_at = moment + self._retry_after
         self._note_publication(has_failed=has_failed)
 

@@ -13,7 +13,8 @@ from generator._internal.desk.sync.hand_back import own_commits
 from generator._internal.desk.sync.sync import fetch_submissions
 from generator._internal.git.commit_messages import CommitMessage
 from generator._internal.git.ref_stamp import ref_stamp
-from generator._internal.git.remote.receipt_refs import PUBLISH, PUBLISHING_HOOK
+from generator._internal.git.remote.push_outcome import Outcome, read_outcome
+from generator._internal.git.remote.receipt_refs import PUBLISH
 from generator._internal.git.remote.remote_sync import (
     PushResult,
     list_heads,
@@ -26,16 +27,10 @@ from generator._internal.git.remote.remote_sync import (
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import N_, _
+from generator._internal.messages import _
 
 # The push lasts until the server has published, which for a whole county takes minutes.
 _PUSH_SECONDS = 3600.0
-# The words of the server's hooks; see git/hooks/templates/, and publish.sh, which is not translated.
-_NOT_PUBLISHED = "没有发布，网站保持原样"
-_NOT_JUDGED = (
-    N_("程序自己出了错，没有检查完，所以没有放行。请管理员看上面的提示。"),
-    N_("个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"),
-)
 
 
 class ServerError(Exception):
@@ -172,9 +167,4 @@ class ServerClone:
 
 def is_refusal(result: PushResult) -> bool:
     """Return whether the server has looked at the commits and will not have them."""
-    return result.is_declined and not any(_(words) in result.output_lines for words in _NOT_JUDGED)
-
-
-def is_unpublished(output_lines: Sequence[str]) -> bool:
-    """Return whether the server said that it has not published."""
-    return any(_NOT_PUBLISHED in line or PUBLISHING_HOOK in line for line in output_lines)
+    return result.is_declined and read_outcome(result.output_lines) is not Outcome.NOT_JUDGED

@@ -19,6 +19,7 @@ from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.merge_remote import RemoteMerge
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
+from generator._internal.git.remote.push_outcome import is_unpublished, without_status
 from generator._internal.git.remote.remote_sync import (
     create_bundle,
     fetch,
@@ -43,8 +44,6 @@ from generator._internal.system.atomic_write import write_atomic
 
 _HEADS = "refs/heads/"
 _BUNDLE_REMOTE = "carried"
-# The server's hook prints this first when it does not publish; see git/hooks/templates/.
-_NOT_PUBLISHED = N_("没有发布")
 _UNPUBLISHED, _OUTPUT_LINES = "unpublished.txt", 8
 _SIZE_LIMIT = 512 * 1024 * 1024
 _TRIES = 3
@@ -133,11 +132,11 @@ class Sync:
     def _note_publishing(self) -> None:
         """Store the server's reason for not publishing, or delete it once the server publishes."""
         path = self._home / _UNPUBLISHED
-        if not any(_(_NOT_PUBLISHED) in line for line in self._server_output):
+        if not is_unpublished(self._server_output):
             path.unlink(missing_ok=True)
             return
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        write_atomic(path, "\n".join(self._server_output[-_OUTPUT_LINES:]).encode("utf-8"))
+        write_atomic(path, "\n".join(without_status(self._server_output)[-_OUTPUT_LINES:]).encode("utf-8"))
 
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""
@@ -386,7 +385,7 @@ def _why_declined(output_lines: Sequence[str]) -> str:
         if any(f"[{code}]" in line for line in output_lines):
             return _(text)
     text = _("县里检查以后没有收下，不是网络的问题。请把后面的话转告县里的管理员：{said}")
-    return text.format(said=" ".join(output_lines[:5]))
+    return text.format(said=" ".join(without_status(output_lines)[:5]))
 
 
 def _is_submission(repository: Repository, commit: str) -> bool:

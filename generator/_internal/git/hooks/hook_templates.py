@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from generator._internal.git.remote.carried_note import CARRIED_NOTE, LIST_STATUS
+from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import PUBLISH, RECEIPTS
 from generator._internal.system.text_templates import render_template
 
@@ -47,5 +48,5 @@ def list_scripts(store: Path) -> Iterator[tuple[str, str]]:
 def _script(name: str, template: str = "", **values: object) -> tuple[str, str]:
     path = _TEMPLATES / f"{template or name}.sh.j2"
     return name, render_template(
-        path, name=name, marker=MARKER, chained=CHAINED, python=sys.executable, **values
+        path, name=name, marker=MARKER, chained=CHAINED, python=sys.executable, outcomes=Outcome, **values
     )

@@ -194,6 +194,11 @@ def holds_bundle(repo_root: Path, path: Path, bundle: Bundle, *, quarantine: Pat
     )
 
 
+def with_prompts() -> dict[str, str]:
+    """Return the variables that let git ask for a password, if there is a terminal and the user allows it."""
+    return {"GIT_TERMINAL_PROMPT": os.environ.get("GIT_TERMINAL_PROMPT", "1")}
+
+
 def no_prompts() -> dict[str, str]:
     """Return the variables that stop git and ssh from prompting."""
     variables = {"SSH_ASKPASS_REQUIRE": "never"}

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.manifest import NAME as MANIFEST
@@ -27,13 +28,11 @@ from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
 from generator._internal.publish.server.server_state import stored_setting
 
-# The publishing script names its steps, and comes to the last only once it has published.
-_STEP, _LAST_STEP = "== 生成", "== 登记"
-# In the clone's configuration: the address that has run that script during a push, the commit that it last
+# In the clone's configuration: the address that has published during a push, the commit that it last
 # confirmed, and the length of the log when something was sent that it did not confirm.
 _SERVER, _CONFIRMED, _WAITING = "cunwu.server", "cunwu.confirmed", "cunwu.waiting"
-# There too: the length of the log when the script last said that it keeps old pages, in these words.
-_KEPT, _KEPT_NOTICE = "cunwu.kept", "有的网页还是以前的样子"
+# There too: the length of the log when the server last said that it keeps old pages.
+_KEPT = "cunwu.kept"
 _MAX_PATHS_LISTED = 3
 
 
@@ -46,22 +45,21 @@ class PublicationProof:
 
 
 def publication_proof(
-    root: Path, settings: Settings, address: str, server_output: str, *, has_sent: bool
+    root: Path, settings: Settings, address: str, outcome: Outcome | None, *, has_sent: bool
 ) -> PublicationProof:
-    """Return what is known after a sync with ``address``, which answered ``server_output``.
+    """Return what is known after a sync with ``address``, which answered ``outcome``.
 
     A county's own server publishes during the push; a code host does so later, which is no failure.
     """
     root = root.resolve()
     entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
-    is_confirmed = _LAST_STEP in server_output
-    if is_confirmed:
-        run_git(root, "config", _KEPT, str(len(entries)) if _KEPT_NOTICE in server_output else "")
+    if outcome is not None and outcome.is_served:
+        run_git(root, "config", _KEPT, str(len(entries)) if outcome is Outcome.KEPT else "")
         run_git(root, "config", _CONFIRMED, git_text(root, "rev-parse", "HEAD"))
         git_output(root, "config", "--unset", _WAITING)
     elif has_sent:
         run_git(root, "config", _WAITING, str(len(entries)))
-    if _STEP in server_output:
+    if outcome is not None:
         run_git(root, "config", _SERVER, without_password(address))
     is_server = _is_server(root, address)
     advice = (
@@ -69,6 +67,9 @@ def publication_proof(
         if is_server
         else _("代码托管平台请等流水线做完，再运行一次 cunwu sync；自己的服务器请运行 cunwu doctor")
     )
+    if outcome is Outcome.UNLOGGED:
+        message = _("已送到，也发布了，但服务器没有把公开日志登记好。{advice}")
+        return PublicationProof(message.format(advice=advice), has_failed=True)
     target = _local_target(address)
     if target and entries and _lacks_site(Path(target)):
         message = _("已送到，但 {folder} 里没有网站。{advice}")

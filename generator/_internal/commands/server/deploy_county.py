@@ -1,0 +1,386 @@
+"""The steps from a commit to the served page: fetch, scan, build, verify, switch, log, sweep.
+
+The first publication of a day examines everything, later ones only what is new. Clones of earlier versions
+look for the words in ``FORMER_SENTENCES``, so those must stay.
+"""
+
+from __future__ import annotations
+
+import gc
+import hashlib
+import os
+import shutil
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, redirect_stdout, suppress
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+import click
+
+from generator._internal.build.config_cache import load_county
+from generator._internal.build.workers.executors import ProcessPool
+from generator._internal.commands.county.build import build_and_report
+from generator._internal.commands.server.publish import publish_and_report
+from generator._internal.commands.server.publish_common import publish_options, say_waiting
+from generator._internal.formats.ocr.reader import use_models
+from generator._internal.git.remote.push_outcome import Outcome
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.git.remote.remote_sync import with_prompts
+from generator._internal.git.run_git import try_git
+from generator._internal.messages import _
+from generator._internal.model.manifest import HELD, KEPT
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import PURGES, LogKind, read_log
+from generator._internal.publish.log_file import commit_lines, push_lines
+from generator._internal.publish.releases.check_release import ReleaseProblems
+from generator._internal.publish.releases.publish_site import PublishResult
+from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
+from generator._internal.publish.releases.stage_release import manifest_in
+from generator._internal.publish.server.lists_clone import fetch_lists, named_lists_folder
+from generator._internal.publish.server.work_clone import WorkClone, require_own
+from generator._internal.records.receipt_store import ERASED
+from generator._internal.system.crash import CRASHED, print_crash
+from generator._internal.system.disk_errors import problem_text
+from generator._internal.system.file_lock import file_lock
+
+# Output, and the program's own folders.
+NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")
+# Findings that a new copy of the pages repairs.
+_DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
+
+
+@dataclass(frozen=True, slots=True)
+class DeployJob:
+    """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
+
+    root: Path
+    target: Path
+    day: date
+    branch: str = "main"
+    lists_address: str = ""
+    key: Path | None = None
+    tsa_url: str = ""
+    check_format: str = "text"
+    is_server: bool = False  # whose guard has scanned each commit
+    is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
+    is_pipeline: bool = False
+    is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
+
+
+@dataclass(frozen=True, slots=True)
+class DeployResult:
+    """What is served, and the exit code: not 0 if somebody must look."""
+
+    outcome: Outcome
+    exit_code: int
+
+
+class _StepError(Exception):
+    """A step has failed and printed the details; the message sums them up."""
+
+
+def deploy_county(job: DeployJob) -> DeployResult:
+    """Publish the county's commits and say how it goes; every failure, even a crash, is in the result."""
+    run = _Deployment(job)
+    with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
+        clone = _open_clone(job)
+        with file_lock(clone.store / "cunwu.lock", say_waiting):
+            _update_clone(job, clone)
+            job.target.mkdir(parents=True, exist_ok=True)
+            try:
+                run.publish(clone)
+            finally:
+                # What was erased must go, whether or not anything is published.
+                run.sweep(clone)
+    if job.is_staged and run.exit_code and run.outcome.is_served:
+        run.note(Outcome.NOT_PUBLISHED, _("流水线到这里停下，见上面"))
+    return DeployResult(run.outcome, run.exit_code)
+
+
+def _open_clone(job: DeployJob) -> WorkClone:
+    # A code host throws its machine away, with any files of root's.
+    for folder in () if job.is_pipeline else (job.root, job.target):
+        require_own(folder)
+    return WorkClone.at(job.root)
+
+
+def _update_clone(job: DeployJob, clone: WorkClone) -> None:
+    clone.fetch_history()
+    # An empty target has no log to continue, so the clone's must be the newest.
+    is_empty = current_release(job.target) is None
+    if job.is_pipeline and clone.origin:
+        clone.reset_to(job.branch)
+    elif is_empty and not job.is_server:
+        clone.fast_forward(job.branch)
+    if is_empty and job.is_server:
+        clone.require_restored()
+
+
+class _Deployment:
+    """One run of a job, and its outcome so far."""
+
+    def __init__(self, job: DeployJob) -> None:
+        self.job, self.outcome, self.exit_code = job, Outcome.STARTED, 0
+
+    def publish(self, clone: WorkClone) -> None:
+        """Run the steps in their order; raises _StepError only while the site is as it was."""
+        job, has_cut_log = self.job, _has_cut_log(self.job.target)
+        self._fetch_lists()
+        for name in clone.restore_log(job.target):
+            _warn(_("仓库里的 {file} 和正在公开的不一样，已经照正在公开的补回来").format(file=name))
+        if has_cut_log:
+            _warn(_("正在公开的日志被截短了：请管理员查明原因"))
+        examined = "" if job.is_pipeline or has_cut_log else clone.examined_commit(job.day)
+        self._fetch_receipts(clone, examined)
+        self._annotate()
+        self._scan(examined)
+        self._build()
+        if not examined:
+            self._verify_history()
+        self._switch()
+        advice = _("核对没有通过：请管理员查看；服务器上的文件坏了，用 cunwu publish --whole 重新发布")
+        with self.noting(Outcome.UNVERIFIED), self.step(advice):
+            if examined or self._verify_served(advice):
+                clone.note_examined(job.day)
+            if manifest_in(current_release(job.target)).named(KEPT):
+                self.note(Outcome.KEPT, _("有的网页还是以前的样子，见上面：请改好再推送"))
+        if job.is_pipeline:
+            self._withhold_lists()
+        with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
+            self._commit_log(clone)
+
+    @contextmanager
+    def step(self, failure: str, *, title: str = "") -> Iterator[None]:
+        """Print any error of the block, and raise _StepError with ``failure`` in its place."""
+        if title:
+            click.echo(f"== {title}")
+        try:
+            yield
+        except (_StepError, BrokenPipeError):
+            raise
+        except Exception as error:
+            problem = error.format_message() if isinstance(error, click.UsageError) else problem_text(error)
+            if problem is None:
+                print_crash()
+                self.exit_code = CRASHED
+                raise _StepError(_("程序自己出了错，见上面")) from None
+            _warn(problem)
+            raise _StepError(failure) from None
+
+    @contextmanager
+    def noting(self, outcome: Outcome) -> Iterator[None]:
+        """Go on with ``outcome`` if a step in the block fails."""
+        try:
+            yield
+        except _StepError as error:
+            self.note(outcome, str(error))
+
+    def note(self, outcome: Outcome, reason: str) -> None:
+        """Set a bad outcome, and the message and exit code that agree with it."""
+        self.outcome = outcome
+        message = _("已经发布，但{reason}") if outcome.is_served else _("没有发布，网站保持原样：{reason}")
+        _warn(message.format(reason=reason))
+        if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
+            self._fail()
+
+    def _fail(self) -> None:
+        self.exit_code = self.exit_code or 1
+
+    def _fetch_lists(self) -> None:
+        job, lists = self.job, named_lists_folder(self.job.root)
+        if lists is None:
+            return
+        with self.step(_("取不到名单的仓库，或它的历史接不上"), title=_("名单") if job.lists_address else ""):
+            for notice in fetch_lists(
+                job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
+            ):
+                _warn(notice)
+
+    def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
+        job = self.job
+        if not job.lists_address:
+            return
+        with self.step(_("没有取到票据，见上面")):
+            refs = try_git(
+                job.root, "ls-remote", "--", job.lists_address, f"{RECEIPTS}*", extra=with_prompts()
+            )
+            state = hashlib.sha256(refs.stdout).hexdigest()
+            is_known = examined and not job.is_night and state == clone.note("cunwu-receipts")
+            if not is_known or clone.names_new_receipts(examined):
+                from generator._internal.commands.clerk.sync_county import fetch_receipts
+
+                fetch_receipts(job.root, job.lists_address, repairs=job.is_night)
+                clone.write_note("cunwu-receipts", state)
+
+    def _annotate(self) -> None:
+        """Print the findings for a code host to show beside their lines; elsewhere the build lists them."""
+        if self.job.check_format != "text":
+            with self.step(_("设置有误，见上面"), title=_("检查")):
+                from generator._internal.commands.county.check import check
+
+                _passes(check, "--root", self.job.root, "--format", self.job.check_format)
+
+    def _scan(self, examined: str) -> None:
+        if examined and self.job.is_server:
+            return
+        scope = [f"--range={examined}..HEAD"] if examined else [f"--exclude={name}" for name in NOT_SCANNED]
+        with self.step(_("个人信息没有查完，见上面"), title=_("个人信息")), redirect_stdout(sys.stderr):
+            from generator._internal.commands.privacy.privacy import scan
+
+            if not _passes(scan, self.job.root, *scope):
+                raise _StepError(_("有不该公开的个人信息，见上面"))
+
+    def _build(self, *, is_whole: bool = False) -> None:
+        with self.step(_("没有生成，见上面"), title=_("生成")):
+            report = build_and_report(self.job.root, ProcessPool(os.cpu_count() or 1), is_whole=is_whole)
+        if report.failures:
+            _warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
+            self.exit_code = CRASHED
+        elif report.errors:
+            _warn(_("有错误的表先不公开，错在哪里见上面；其余照常发布"))
+
+    def _verify_history(self) -> None:
+        if not (self.job.root / LOG).is_file():
+            return
+        with self.step(_("没有核对完，见上面"), title=_("核对")), redirect_stdout(sys.stderr):
+            # A list that breaks its commitment is held back already; it must not keep a purged site online.
+            if self._mismatches(None, skips_lists=True):
+                raise _StepError(_("公开日志和版本历史对不上，见上面"))
+
+    def _switch(self) -> None:
+        """Serve the built site unless it is served already; the link decides whether that happened."""
+        before = current_release(self.job.target)
+        try:
+            with self.step(_("没有换上新的网站，见上面"), title=_("发布")):
+                problems = self._release()
+                if any(finding.code in _DAMAGE for finding in problems.findings):
+                    self._build(is_whole=True)
+                    problems = self._release()
+                if problems:
+                    raise _StepError(_("没有通过发布前的核对，见上面"))
+        except _StepError:
+            if current_release(self.job.target) == before:
+                raise
+            self.note(Outcome.UNVERIFIED, _("换上新的网站以后出了错，见上面：请管理员查看"))
+            self._fail()
+
+    def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
+        job = self.job
+        use_models(None)  # the build has read the pictures
+        gc.collect()  # or each worker would inherit what the build has left
+        config, county = load_county(job.root)
+        options = publish_options(
+            config,
+            job.key,
+            False,
+            tsa_url=job.tsa_url,
+            is_whole=is_whole,
+            only_changes=not is_whole,
+            county=county,
+        )
+        result = publish_and_report(config, job.target, options)
+        if isinstance(result, ReleaseProblems):
+            return result
+        self.outcome = Outcome.PUBLISHED if isinstance(result, PublishResult) else Outcome.UNCHANGED
+        return ReleaseProblems()
+
+    def _verify_served(self, advice: str) -> bool:
+        """Return whether every served file was sound; publish anew if some were damaged."""
+        site = str(self.job.target / CURRENT)
+        mismatches = self._mismatches(site)
+        if not mismatches:
+            return True
+        # Publishing anew would end a rollback.
+        if (mismatches & _DAMAGE or _has_cut_log(self.job.target)) and not _is_rolled_back(self.job):
+            self._build(is_whole=True)
+            if not self._release(is_whole=True) and not self._mismatches(site):
+                _warn(_("服务器上有文件被改动或损坏（见上面），已经重新发布好：请管理员查明原因"))
+                if self.job.is_night:
+                    self._fail()
+                return False
+        self.note(Outcome.UNVERIFIED, advice)
+        return False
+
+    def _mismatches(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
+        from generator._internal.commands.auditor.verify import verify_and_report
+
+        findings = verify_and_report(site, self.job.root, skips_lists=skips_lists)
+        return {finding.code for finding in findings if finding.is_error}
+
+    def _withhold_lists(self) -> None:
+        """Take the lists out of site/: a code host caches it, for others to read and beyond their display."""
+        site, is_clean = self.job.root / "site", False
+        with suppress(_StepError), self.step(""):
+            from generator._internal.commands.privacy.privacy_seal import withhold
+
+            is_clean = _passes(withhold, site, "--root", self.job.root)
+        if not is_clean:
+            shutil.rmtree(site, ignore_errors=True)
+
+    def _commit_log(self, clone: WorkClone) -> None:
+        job = self.job
+        with self.step(_("公开日志没有登记进仓库"), title=_("登记")):
+            commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"))
+        failure = (
+            _("公开日志没有推送回主分支。主分支有保护的，照流水线文件开头写的给它推送的权限，再运行一次")
+            if job.is_staged
+            else _("公开日志没有推送回去；请管理员在 {folder} 里推送").format(folder=job.root)
+        )
+        if clone.origin:
+            with self.step(failure):
+                push_lines(job.root, "origin", f"refs/heads/{job.branch}")
+
+    def sweep(self, clone: WorkClone) -> None:
+        """Remove old commits, releases and copies after a new erasure, and again each night."""
+        job, is_clean = self.job, False
+        with suppress(_StepError), self.step(""):
+            state = _erasures_digest(job.root)
+            if not state or (state == clone.note("cunwu-purges") and not job.is_night):
+                return
+            from generator._internal.commands.privacy.privacy_sweep import sweep
+
+            if is_clean := _passes(sweep, job.target.absolute(), "--root", job.root):
+                clone.write_note("cunwu-purges", state)
+        if not is_clean:
+            self._fail()
+
+
+def _erasures_digest(root: Path) -> str:
+    """Return a digest of the files that tell of erased records, lists and receipts; "" if there are none."""
+    lists = named_lists_folder(root)
+    folders = (root, lists, lists.parent) if lists else (root,)
+    files = [
+        root / ERASED,
+        *(file for folder in folders for file in sorted((folder / PURGES).glob("*.json"))),
+    ]
+    content = b"".join(file.read_bytes() for file in files if file.is_file())
+    return hashlib.sha256(content).hexdigest() if content else ""
+
+
+def _has_cut_log(target: Path) -> bool:
+    """Return whether the served log ends before the line of its own release does."""
+    served = current_release(target)
+    if served is None:
+        return False
+    return not (served / LOG).is_file() or (served / LOG).read_bytes().count(b"\n") < log_line_number(served)
+
+
+def _is_rolled_back(job: DeployJob) -> bool:
+    last = read_log((job.root / LOG).read_bytes())[0][-1]
+    return last.kind == LogKind.ROLLBACK or bool(manifest_in(current_release(job.target)).named(HELD))
+
+
+def _passes(command: click.Command, *words: str | Path) -> bool:
+    """Run a command in this process, and return whether it ends with 0."""
+    try:
+        with command.make_context(command.name, list(map(str, words))) as context:
+            command.invoke(context)
+    except SystemExit as end:
+        return not end.code
+    return True
+
+
+def _warn(message: str) -> None:
+    click.echo(message, err=True)

@@ -1,0 +1,88 @@
+"""The clone of the lists' repository that lies beside the clone which publishes."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from generator._internal.config.config_reader import load_section
+from generator._internal.git.remote.remote_sync import with_prompts
+from generator._internal.git.run_git import git_error_message, git_output, git_text, try_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import PURGES
+
+# What was pushed is plain files: it makes no link and runs no hook.
+_PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
+
+
+def named_lists_folder(root: Path) -> Path | None:
+    """Return the folder that county.yaml names for the lists, even if other settings are wrong."""
+    try:
+        name = load_section(root / "site_config/county.yaml", root).text("private_content", "")
+    except SetupError:
+        return None  # the build reports it
+    return root / name if name else None
+
+
+def fetch_lists(root: Path, lists: Path, *, address: str, branch: str, is_server: bool) -> Iterator[str]:
+    """Bring the folder ``lists`` up to the repository at ``address``, yielding notices; raises SetupError."""
+    top = lists.parent.resolve()
+    top.mkdir(parents=True, exist_ok=True)
+    if _is_for_lists(top, root, lists.name, is_server=is_server):
+        top.chmod(0o700)
+        # A clone that was made by hand follows its own remote too.
+        own = (
+            git_output(top, "remote", "get-url", "origin") if is_server and (top / ".git").is_dir() else None
+        )
+        if own and own != address:
+            try:
+                _follow(top, "origin", branch)
+            except SetupError:
+                yield _("{folder} 跟不上它自己的远端（origin）；不再用的，请删去这个远端").format(folder=top)
+        if address:
+            is_local = os.path.isdir(root / address)  # noqa: PTH112 (no error for a long token)
+            _follow(top, str(root / address) if is_local else address, branch)
+        elif not lists.is_dir():
+            yield _("这里没有名单的仓库，这次不显示名单（CUNWU_PRIVATE 可以指明）")
+    elif not lists.is_dir():
+        notice = _("这次不显示名单：名单不能取到 {folder}，private_content 请写成 ../名称-private/content")
+        yield notice.format(folder=lists)
+    # Until a server has received lists the folder stays empty, or git clone would not take it.
+    if not is_server or any(top.iterdir()):
+        lists.mkdir(exist_ok=True)
+
+
+def _is_for_lists(top: Path, root: Path, name: str, *, is_server: bool) -> bool:
+    """Return whether ``top`` may become the clone: pushed settings name it, so it must hold nothing else."""
+    if root.is_relative_to(top):
+        return False
+    if (top / ".git").is_dir():
+        return True
+    if any(path.name not in (name, "README.md") for path in top.iterdir()):
+        return False
+    return not is_server or (top.parent == root.parent and not top.name.startswith("."))
+
+
+def _follow(top: Path, source: str, branch: str) -> None:
+    """Move the clone to the main branch of ``source``, if anybody has pushed there; raises SetupError."""
+
+    def git(*arguments: str) -> str:
+        return git_text(top, *_PLAIN, *arguments, extra=with_prompts())
+
+    heads = git("ls-remote", "--", source, "HEAD", f"refs/heads/{branch}").split()
+    if not heads:
+        return
+    if not (top / ".git").is_dir():
+        git("init", "--quiet", f"--initial-branch={branch}")
+    new = f"refs/remotes/origin/{branch}"
+    git("fetch", "--quiet", "--no-tags", "--", source, f"+{heads[1]}:{new}")
+    if git_output(top, "rev-parse", "--verify", "--quiet", "HEAD"):
+        merge = try_git(top, *_PLAIN, "merge", "--quiet", "--ff-only", new)
+        if not merge.returncode:
+            return
+        # Only a purge may have replaced the history.
+        if not git("diff", "--name-only", "--diff-filter=A", "HEAD", new, "--", PURGES):
+            raise SetupError(git_error_message(merge.stderr))
+    git("reset", "--quiet", "--hard", new)

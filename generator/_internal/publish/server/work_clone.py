@@ -1,0 +1,134 @@
+"""The clone from which a server or a pipeline publishes."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+
+from generator._internal.git.git_log import is_shallow
+from generator._internal.git.queries import reaches
+from generator._internal.git.remote.remote_sync import with_prompts
+from generator._internal.git.run_git import git_output, git_text, run_git, try_git
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.programs.server_user import owner_of, would_leave_root_files
+from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.system.atomic_write import write_atomic
+
+_RESTORING = "cunwu-restoring"  # see backups/backup_state.py
+_LOOKED = "cunwu-looked"
+_SET_UP = ("site_config", "schemas", "ci", "mkdocs.yml")
+
+
+def require_own(folder: Path) -> None:
+    """Raise HaltError if this user cannot write in ``folder``, or would leave files that its owner cannot."""
+    owner = owner_of(folder) if folder.is_dir() else None
+    if owner is None or owner.uid == os.geteuid():
+        return
+    if would_leave_root_files(folder) or not os.access(folder, os.W_OK):
+        raise HaltError(
+            _("{folder} 属于用户 {owner}：请用那个用户运行").format(folder=folder, owner=owner.name)
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class WorkClone:
+    """The county at ``root``, with its git folder ``store`` and the address of its ``origin``, or "".
+
+    Its notes lie in ``store`` and in no cache, so that whoever can change a cache cannot skip a check.
+    """
+
+    root: Path
+    store: Path
+    origin: str
+
+    @classmethod
+    def at(cls, root: Path) -> WorkClone:
+        """Return the clone at ``root``; raises SetupError if there is none."""
+        if not (root / "site_config/county.yaml").is_file():
+            raise HaltError(_("这里不是县的仓库（没有 site_config/county.yaml）"))
+        store = git_output(root, "rev-parse", "--absolute-git-dir")
+        if store is None:
+            raise HaltError(_("这里没有版本历史：请装好 git，在 git clone 出来的仓库里运行"))
+        return cls(root, Path(store), git_output(root, "config", "remote.origin.url") or "")
+
+    def fetch_history(self) -> None:
+        """Fetch the commits that a code host left out: corrections need all of them."""
+        if is_shallow(self.root):
+            run_git(self.root, "fetch", "--quiet", "--unshallow", extra=with_prompts())
+
+    def reset_to(self, branch: str) -> None:
+        """Move to the newest commit: a job that waited or runs again has an older log, or purged data."""
+        run_git(self.root, "fetch", "--quiet", "origin", f"refs/heads/{branch}")
+        if not reaches(self.root, "HEAD", "FETCH_HEAD"):
+            run_git(self.root, "reset", "--quiet", "--hard", "FETCH_HEAD")
+
+    def fast_forward(self, branch: str) -> None:
+        """Move to the newest commit if that loses no local work."""
+        try_git(self.root, "pull", "--quiet", "--ff-only", "origin", branch, extra=with_prompts())
+
+    def require_restored(self) -> None:
+        """Raise HaltError on a new server that may lack lines which the old one published."""
+        if (self.root / self.origin / _RESTORING).exists():
+            raise HaltError(_("恢复还没有做完：请管理员再运行一次 cunwu restore"))
+        log = self.root / LOG
+        if log.is_file() and log.stat().st_size and not (self.store / _LOOKED).is_file():
+            problem = _(
+                "这个县在别处公开过，这里的公开日志不一定是最新的。"
+                "请管理员运行 cunwu restore {server}，照提示给出最新的日志"
+            )
+            raise HaltError(problem.format(server=self.origin))
+
+    def restore_log(self, target: Path) -> Iterator[str]:
+        """Copy back the served log files that were deleted, cut or changed here, and yield their names."""
+        for name in (LOG, SIGNATURES):
+            served = target / CURRENT / name
+            if served.is_file() and self._is_replaced_by(self.root / name, content := served.read_bytes()):
+                write_atomic(self.root / name, content)
+                yield name
+
+    def _is_replaced_by(self, file: Path, served: bytes) -> bool:
+        """Return whether ``served`` continues ``file``, or is what was committed before an edit."""
+        own = file.read_bytes() if file.is_file() else b""
+        if own.startswith(served) or not served.endswith(b"\n"):
+            return False
+        if served.startswith(own):
+            return True
+        blob = git_text(self.root, "hash-object", "--no-filters", "--stdin", content=served)
+        return own.count(b"\n") <= served.count(b"\n") and self._agrees("cat-file", "-e", blob)
+
+    def examined_commit(self, day: date) -> str:
+        """Return the commit up to which all was examined on ``day`` under the present settings, or ""."""
+        noted, _space, commit = self.note(_LOOKED).partition(" ")
+        holds = (
+            noted == day.isoformat() and (self.root / LOG).is_file() and reaches(self.root, "HEAD", commit)
+        )
+        return commit if holds and self._agrees("diff", "--quiet", commit, "HEAD", "--", *_SET_UP) else ""
+
+    def note_examined(self, day: date) -> None:
+        """Note that all up to the present commit was examined on ``day``."""
+        self.write_note(_LOOKED, f"{day} {git_text(self.root, 'rev-parse', 'HEAD')}")
+
+    def names_new_receipts(self, since: str) -> bool:
+        """Return whether a row with a receipt has changed after the commit ``since``."""
+        search = ("--name-only", "--no-textconv", "-G", " sha256:")
+        return bool(run_git(self.root, "diff", *search, since, "HEAD", "--", "*.csv"))
+
+    def note(self, name: str) -> str:
+        """Return what an earlier publication noted under ``name``, or ""."""
+        path = self.store / name
+        return path.read_text("utf-8", "replace").strip() if path.is_file() else ""
+
+    def write_note(self, name: str, text: str) -> None:
+        """Note work that is done; on a full disk it is merely done again."""
+        with suppress(OSError):
+            write_atomic(self.store / name, f"{text}\n".encode())
+
+    def _agrees(self, *arguments: str) -> bool:
+        return try_git(self.root, *arguments).returncode == 0

@@ -1,0 +1,270 @@
+"""Whatever happens on the way to the page, outcome, exit code and message agree with what is served."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import subprocess
+import sys
+from dataclasses import astuple
+from pathlib import Path
+
+import pytest
+
+from generator._internal.commands.common_options import effective_date
+from generator._internal.commands.server.deploy_county import DeployJob, deploy_county
+from generator._internal.git.remote.push_outcome import STATUS, Outcome, read_outcome
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
+from generator._internal.system.file_lock import file_lock
+from tests.support.git.repositories import Repo
+from tests.support.once import as_first_made
+from tests.support.publish.hooked_server import COUNTY, NEIGHBOUR, HookedServer
+from tests.support.publish.machines import small_disk
+from tests.support.publish.shown_county import AUGUST
+
+MONTH, OLD, NEW = "qingshi/finance/2026-08/index.html", "维修水渠", "维修东渠"
+STEPS = "generator._internal.commands.server.deploy_county"
+RELEASE = "generator._internal.publish.releases.publish_site"
+
+
+class Deployed(HookedServer):
+    """A clone that publishes by itself, and pushes its log to a repository without hooks."""
+
+    def deploy(self, **options) -> tuple[Outcome, int]:
+        return astuple(deploy_county(DeployJob(self.root, self.www, effective_date(None, None), **options)))
+
+    def correct(self, words: str = NEW) -> None:
+        self.edit(AUGUST, OLD, words)
+        self.commit()
+
+    def start_script(self, program: str = "-m generator.cli") -> subprocess.Popen[str]:
+        return subprocess.Popen(
+            ["sh", PUBLISH_SCRIPT, self.www],
+            cwd=self.root,
+            env=os.environ | {"CUNWU": f"{sys.executable} {program}"},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+
+    def is_logged(self) -> bool:
+        return self.git("--git-dir", str(self.store), "show", f"main:{LOG}").strip() == self.page(LOG).strip()
+
+    def must_catch_up(self) -> None:
+        assert self.deploy()[1] == 0
+        assert NEW in self.page(MONTH) and self.is_logged()
+        self.verify()
+
+
+def _make(folder: Path) -> None:
+    county = Deployed(folder)
+    county.make()
+    Repo(county.store, bare=True)
+    county.git("remote", "add", "origin", str(county.store))
+    assert county.deploy() == (Outcome.PUBLISHED, 0)
+
+
+@pytest.fixture
+def county() -> Deployed:
+    return Deployed(as_first_made(_make))
+
+
+def told(capsys: pytest.CaptureFixture[str]) -> Outcome | None:
+    """Return the outcome that the sentences alone tell, as they do to a clone of an earlier version."""
+    return read_outcome("".join(capsys.readouterr()).splitlines())
+
+
+def test_a_correction_is_served_and_logged_once(county, capsys):
+    county.correct()
+
+    assert [county.deploy(), county.deploy()] == [(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)]
+    assert NEW in county.page(MONTH) and county.is_logged() and county.page(LOG).count("\n") == 2
+    assert told(capsys) is Outcome.PUBLISHED
+
+
+def test_a_table_with_an_error_is_held_back_and_the_rest_is_published(county, capsys):
+    ledger = f"{NEIGHBOUR}/finance/2026-08.csv"
+    county.edit(ledger, "1000.00", "1000.0o")
+    county.correct()
+
+    assert county.deploy() == (Outcome.PUBLISHED, 0)
+    assert NEW in county.page(MONTH) and "待更正" in county.page("zhuyuan/finance/2026-08/index.html")
+    assert ledger in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("is_pipeline", [False, True], ids=["new commits", "all files"])
+def test_personal_data_stops_everything(county, capsys, is_pipeline):
+    number = "1391234" + "5670"
+    county.correct(f"电话 {number}")
+
+    assert county.deploy(is_pipeline=is_pipeline) == (Outcome.NOT_PUBLISHED, 1)
+    assert OLD in county.page(MONTH) and number not in "".join(capsys.readouterr())
+
+
+def test_broken_settings_stop_everything(county, capsys):
+    county.write(COUNTY, "county: [\n")
+    county.correct()
+
+    assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
+    assert OLD in county.page(MONTH) and told(capsys) is Outcome.NOT_PUBLISHED
+
+
+def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county, capsys):
+    county.edit(f"{NEIGHBOUR}/village.yaml", "slug: zhuyuan", "slug: [")
+    county.correct()
+
+    assert [county.deploy(), county.deploy(is_night=True)] == [(Outcome.KEPT, 0), (Outcome.KEPT, 1)]
+    assert NEW in county.page(MONTH) and told(capsys) is Outcome.KEPT
+
+
+@pytest.mark.parametrize(
+    ("place", "error", "expected"),
+    [
+        (f"{STEPS}.build_and_report", KeyError(), (Outcome.NOT_PUBLISHED, 70)),
+        (f"{RELEASE}.prune_releases", KeyError(), (Outcome.UNVERIFIED, 70)),
+        (f"{RELEASE}.prune_releases", OSError(errno.ENOSPC, ""), (Outcome.UNVERIFIED, 1)),
+    ],
+    ids=["crash before", "crash after", "full disk after"],
+)
+def test_an_error_is_told_by_its_side_of_the_switch(county, capsys, monkeypatch, place, error, expected):
+    def fail(*arguments, **keywords):
+        raise error
+
+    county.correct()
+    monkeypatch.setattr(place, fail)
+
+    assert county.deploy() == expected
+    assert (NEW in county.page(MONTH)) == expected[0].is_served == ("没有发布" not in capsys.readouterr().err)
+    assert county.is_logged()
+
+
+def test_a_full_disk_leaves_the_site_until_there_is_room(county, capsys, tmp_path):
+    county.correct()
+    with small_disk(tmp_path / "disk", "24m"):
+        county.www = shutil.copytree(county.www, tmp_path / "disk/www", symlinks=True)
+        filler = tmp_path / "disk/filler"
+        filler.write_bytes(bytes(shutil.disk_usage(county.www).free))
+
+        assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
+        assert OLD in county.page(MONTH) and told(capsys) is Outcome.NOT_PUBLISHED
+        filler.unlink()
+        county.must_catch_up()
+
+
+@pytest.mark.parametrize(
+    ("lock", "is_staged", "outcome"),
+    [
+        ("county/.git/index.lock", False, Outcome.UNLOGGED),
+        ("srv/county.git/refs/heads/main.lock", False, Outcome.UNLOGGED),
+        ("srv/county.git/refs/heads/main.lock", True, Outcome.NOT_PUBLISHED),
+    ],
+    ids=["commit", "push", "code host"],
+)
+def test_a_log_that_cannot_be_stored_is_told_and_stored_next_time(county, capsys, lock, is_staged, outcome):
+    county.correct()
+    (county.folder / lock).touch()
+
+    assert county.deploy(is_staged=is_staged) == (outcome, 1)
+    assert NEW in county.page(MONTH) and not county.is_logged() and told(capsys) is outcome
+    (county.folder / lock).unlink()
+    county.git("reset", "--quiet", "--hard")
+    county.must_catch_up()
+
+
+def cut_served_log(county: Deployed) -> str:
+    whole = county.page(LOG)
+    (county.www / "current" / LOG).write_text(whole[:-40], "utf-8")
+    return whole
+
+
+def test_publish_whole_repairs_a_served_log_that_was_cut(county):
+    whole = cut_served_log(county)
+
+    county.run("publish", county.www, "--whole")
+
+    assert county.page(LOG).startswith(whole)
+    county.verify()
+
+
+def test_the_night_repairs_a_cut_log_and_raises_the_alarm(county):
+    whole = cut_served_log(county)
+
+    assert county.deploy(is_night=True) == (Outcome.PUBLISHED, 1)
+    assert county.page(LOG).startswith(whole) and county.is_logged()
+    county.verify()
+
+
+def test_a_cut_line_that_the_repository_lacks_is_not_replaced(county):
+    cut = county.page(LOG) + '{"as_of":'
+    (county.www / "current" / LOG).write_text(cut, "utf-8")
+    county.correct()
+
+    assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
+    assert county.page(LOG) == cut and not county.git("status", "--porcelain")
+
+
+def test_of_two_at_once_one_publishes_and_the_other_finds_it_done(county):
+    county.correct()
+    with file_lock(county.root / ".git/cunwu.lock", print):
+        both = [county.start_script(), county.start_script()]
+        assert all(any("等它结束" in line for line in process.stdout) for process in both)
+
+    ends = {(read_outcome(process.communicate()[0].splitlines()), process.returncode) for process in both}
+
+    assert ends == {(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)}
+    assert county.page(LOG).count("\n") == 2 and county.is_logged()
+
+
+_KILLED = """import os, unittest.mock, generator.cli
+with unittest.mock.patch({place!r}, lambda *given, **named: os.kill(os.getpid(), 9)):
+    generator.cli.main()
+"""
+_BEFORE = (
+    f"{RELEASE}.activate",
+    f"{STEPS}.fetch_lists",
+    f"{STEPS}._passes",
+    f"{STEPS}.build_and_report",
+    f"{RELEASE}.fill_release",
+)
+_AFTER = (f"{RELEASE}.prune_releases", f"{STEPS}.commit_lines", f"{STEPS}.push_lines")
+
+
+@pytest.mark.parametrize(
+    "place",
+    [
+        _BEFORE[0],
+        _AFTER[0],
+        *(pytest.param(place, marks=pytest.mark.soak) for place in _BEFORE[1:] + _AFTER[1:]),
+    ],
+    ids=lambda place: place.rpartition(".")[2],
+)
+def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path, place):
+    county.correct()
+    (tmp_path / "killed.py").write_text(_KILLED.format(place=place), "utf-8")
+    outcome, words = (Outcome.UNLOGGED, NEW) if place in _AFTER else (Outcome.NOT_PUBLISHED, OLD)
+
+    process = county.start_script(str(tmp_path / "killed.py"))
+    said = process.communicate()[0]
+
+    assert (read_outcome(said.splitlines()), process.returncode) == (outcome, 1)
+    assert words in county.page(MONTH) and ("没有发布" in said) == (words == OLD)
+    county.git("reset", "--quiet", "--hard")  # as the hook does
+    county.verify()
+    county.must_catch_up()
+
+
+@pytest.mark.parametrize(
+    ("lines", "outcome"),
+    [
+        ([f"{STATUS}started", "没有发布，网站保持原样", f"remote: {STATUS}published  "], Outcome.PUBLISHED),
+        ([f"{STATUS}started", "== 登记"], Outcome.STARTED),
+        ([f"「{STATUS}published」不是金额", "没有发布，网站保持原样：没有生成"], Outcome.NOT_PUBLISHED),
+        (["== 登记", "没有发布，网站保持原样：已经发布，但公开日志没有登记进仓库"], Outcome.UNLOGGED),
+        (["== 生成", "xi 的新改动都没有发布", "== 登记"], Outcome.PUBLISHED),
+        (["Resolving deltas: 100%"], None),
+    ],
+)
+def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outcome):
+    assert read_outcome(lines) is outcome
