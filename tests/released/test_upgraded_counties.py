@@ -24,7 +24,7 @@ VILLAGE = "content/dong/xi"
 
 def publish(repo: Repo) -> None:
     repo.git("add", "--all")
-    repo.git("commit", "--quiet", "--allow-empty", "--message", "升级")
+    repo.git("commit", "--quiet", "--allow-empty", "-m", "升级", "-m", "更正原因: 总数里多算了一行")
     cunwu("build", "--workers", "1", cwd=repo.root)
     done = cunwu("publish", "../www", cwd=repo.root)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -153,6 +153,7 @@ def test_what_an_upgrade_withdraws_or_rewrites_is_on_record_and_what_was_never_s
         ("water/2026-09.csv", "改动"),
     ]
     assert page(county, "corrections").count("程序升级以后查得更严了") == 2
+    assert "未说明原因" not in page(county, "corrections")
 
 
 def test_a_withdrawal_stays_on_record_when_the_server_publishes_first_and_the_table_returns(tmp_path: Path):

@@ -98,9 +98,11 @@ def upgrade(folder: Path, applies: bool, shows_diff: bool, requirement: str, sho
 
 def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     if records.steps:
-        yield _("「合计」「其中」的行原来在总数里多算了一遍，照下面改；这会列入更正记录，提交时请写明原因：")
+        yield _("「合计」「其中」的行原来在总数里多算了一遍，照下面改：")
     for step in records.steps:
         yield from _diff(step)
+    if records.steps:
+        yield _('这会列入更正记录，提交时请写明原因：git commit -m 升级 -m "更正原因: 总数里多算了一行"')
     if records.errors:
         yield _("公开日志里的这些记录通不过新程序的检查，改好以前不能公开：")
     for error in records.errors:

@@ -28,6 +28,8 @@ def author_text(correction: Correction) -> str:
 
 def no_reason_text(correction: Correction) -> str:
     """Return what appears in place of a reason; commits are read only for the files of records."""
+    if correction.shown is not None and NEWLY in correction.shown.names:
+        return _("文件没有改，是程序升级以后查得更严了")
     if len(correction.commits) > 1:
         return _("几次提交一起发布，至少有一次未说明原因")
     if correction.kind == CorrectionKind.CHANGED and not (
@@ -60,7 +62,7 @@ def shown_lines(change: ShownChange | None) -> Iterator[str]:
         elif name == "receipts":
             old, new = (aspects.get(name, "0").partition("/")[0] for aspects in (change.before, change.after))
             yield _("显示不出的票据：{old} 张 → {new} 张").format(old=old, new=new)
-        else:
+        elif name != NEWLY:
             yield _aspect_text(name, change)
     if change.money and "state" in change.names and is_taken_off(change.before, change.after):
         income, expense, _other = totals_in(change.before)
@@ -105,7 +107,6 @@ def _aspect_text(name: str, change: ShownChange) -> str:
         "look": _("本县给这一份用的模板改了"),
         "rules": _("规则改了：这一份的名称、列、单位、算法或依据和原来不同"),
         "cells": _("规则改了：格子里显示的字、需要说明的地方或是否按时和原来不同"),
-        NEWLY: _("文件没有改，是程序升级以后查得更严了"),
         NIL: _("这一期原来登记的是「本期无」，现在有了内容"),
         CARRIES: _(
             "这一份不显示的时候，里面的数改过；以后各期的余额照它算，跟着变了。这一份再显示时，同一笔钱还会列一次"
