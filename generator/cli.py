@@ -24,7 +24,7 @@ try:
     from generator._internal.messages import N_, _, use_language
     from generator._internal.messages.languages import SOURCE, Language
     from generator._internal.model.finding import SetupError
-    from generator._internal.system.disk_errors import problem_text
+    from generator._internal.system.disk_errors import disk_problem, problem_text
 except Exception:
     exit_crashed()
 
@@ -269,8 +269,11 @@ def _run_verb() -> None:
             translate_usage(verbs)
             verbs.help = _(_HELP)
             verbs()
-    except (SetupError, OSError) as error:
-        message = problem_text(error)
+    except SetupError as error:
+        click.echo(problem_text(error), err=True)
+        raise SystemExit(3) from None
+    except OSError as error:
+        message = disk_problem(error)
         if message is None:
             raise
         click.echo(message, err=True)
