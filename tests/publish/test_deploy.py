@@ -173,6 +173,37 @@ def test_a_log_that_cannot_be_stored_is_told_and_stored_next_time(county, capsys
     county.must_catch_up()
 
 
+@pytest.mark.parametrize(
+    "damage", [lambda log: "", lambda log: log.replace("\n", "\r\n")], ids=["cut", "crlf"]
+)
+def test_a_damaged_log_that_is_committed_is_restored_from_the_served_one(county, capsys, damage):
+    before = county.page(LOG)
+    county.write(LOG, damage(before))
+    county.correct()
+
+    county.must_catch_up()
+
+    assert county.page(LOG).startswith(before) and "补回来" in capsys.readouterr().err
+
+
+def test_the_night_repairs_a_damaged_page_and_raises_the_alarm(county):
+    (county.www / "current" / MONTH).write_text("坏了", "utf-8")
+    (county.root / ".git/cunwu-looked").unlink()
+
+    assert county.deploy(is_night=True) == (Outcome.PUBLISHED, 1)
+    assert OLD in county.page(MONTH)
+
+
+def test_a_cut_log_does_not_end_a_rollback(county):
+    county.correct()
+    county.deploy()
+    county.run("rollback", county.www, "--push")
+    cut_served_log(county)
+
+    assert county.deploy(is_night=True) == (Outcome.UNVERIFIED, 1)
+    assert OLD in county.page(MONTH)
+
+
 def cut_served_log(county: Deployed) -> str:
     whole = county.page(LOG)
     (county.www / "current" / LOG).write_text(whole[:-40], "utf-8")

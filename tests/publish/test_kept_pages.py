@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -193,7 +192,7 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
     server = HookedServer(tmp_path_factory.mktemp("hooks"))
-    server.begin()
+    server.begin_in_process()
     return server
 
 
@@ -232,28 +231,3 @@ def test_push_and_night_tell_of_kept_pages_and_the_night_fails_until_they_are_re
     assert f"{OWN} 有错" in said and f"{OWN} 有错" in night.stdout and night.returncode == 1
     assert "请改好再推送" not in server.push()
     assert server.night().returncode == 0
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    "damage", [lambda log: "", lambda log: log.replace("\n", "\r\n")], ids=["cut", "crlf"]
-)
-def test_a_damaged_log_that_is_pushed_is_restored_from_the_served_one(
-    server: HookedServer, damage: Callable[[str], str]
-):
-    before = (server.root / LOG).read_text("utf-8")
-    server.write(LOG, damage(before))
-
-    assert "补回来" in server.push()
-    assert (server.root / LOG).read_bytes().startswith(before.encode())
-    server.verify()
-
-
-@pytest.mark.soak
-def test_the_night_repairs_a_damaged_page_and_sounds_the_alarm(server: HookedServer):
-    (server.www / "current" / MONTH).write_text("坏了", "utf-8")
-
-    night = server.night()
-
-    assert night.returncode == 1 and "已经重新发布好" in night.stdout
-    assert "维修水渠" in server.page(MONTH)

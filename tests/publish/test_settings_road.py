@@ -160,14 +160,14 @@ def test_every_documented_key_of_the_county_has_a_switch():
 )
 def test_a_setting_goes_through_push_build_publish_and_verify(name: str, tmp_path: Path):
     server = HookedServer(tmp_path)
-    server.begin()
+    server.begin_in_process()
     switch, path, words = SWITCHES[name]
     switch(server)
 
     said = server.push()
-    night = server.night()
+    night = server.deliver(is_night=True)
 
     assert "没有发布" not in said and "以前的样子" not in said and "撤下" not in said, said
-    assert night.returncode == 0, night.stdout
+    assert night.returncode == 0, night.stderr
     assert words in server.page(path)
     server.verify()

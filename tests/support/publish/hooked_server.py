@@ -6,7 +6,9 @@ import os
 import shutil
 import subprocess
 from pathlib import Path
+from unittest.mock import patch
 
+from generator._internal.publish.server.server_state import stored_setting
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo, allow, left_alone, make_key
@@ -56,12 +58,32 @@ class HookedServer(ShownCounty):
 
     def begin(self) -> None:
         """Make the county and the server, and push the one to the other."""
+        self._connect()
+        assert "已发布" in self.push()
+
+    def _connect(self) -> None:
         self.make()
         self.install()
         self.git("remote", "add", "origin", str(self.store))
         self.git("clone", "--quiet", str(self.store), str(self.work))
         self.send_lists()
-        assert "已发布" in self.push()
+
+    def begin_in_process(self) -> None:
+        """Do what ``begin`` does, without the hooks."""
+        self._connect()
+        assert self.deliver().returncode == 0
+
+    def deliver(self, *, is_night: bool = False) -> subprocess.CompletedProcess[str]:
+        """Commit, and publish on the server in this process; the night examines everything."""
+        self.commit()
+        self.git("--git-dir", str(self.store), "fetch", "--quiet", str(self.root), "main:main")
+        self.git("-C", str(self.work), "pull", "--quiet", "origin", "main")
+        variables = {"CUNWU_RECEIVED": "1", "CUNWU_KEY": stored_setting(self.store, "key")}
+        if is_night:
+            (self.work / ".git/cunwu-looked").unlink(missing_ok=True)
+            variables["CUNWU_NIGHT"] = "1"
+        with patch.dict(os.environ, variables):
+            return self.on_server("deploy", self.www)
 
     def install(self, *options: str | Path) -> None:
         self.run("install-server", self.store, self.www, "--no-night", *options)
