@@ -67,6 +67,8 @@ def place(tmp_path_factory: pytest.TempPathFactory) -> Path:
         (place / name).write_bytes(text.encode())
     listed = ("--villages", place / "名单.csv", "--start", "2026-08-01")
     assert cunwu("init", place / "county", "--name", "安和县", *listed).returncode == 0
+    settings = place / "county/site_config/county.yaml"
+    settings.write_bytes(settings.read_bytes().replace(b"register: optional", b"register: required"))
     imported(place, "--dry-run", "--format", "json", "--output", str(place / "trial.json"))
     assert not list(place.glob("county/content/*/*/finance"))
     assert imported(place, "--output", str(place / "report.txt")).returncode == 1
@@ -119,7 +121,7 @@ def test_the_register_says_no_more_than_the_sheets(place: Path):
         "财务收支,2023-10,1,公开,原表未注明,原表未注明,,,,,",
         "财务收支,2024-03,1,公开,原表未注明,原表未注明,,,,,",
     ]
-    assert "财务收支,2026-09" not in section(place, "要补的公开登记")
+    assert "财务收支,2026-09" in section(place, "要补的公开登记")
 
 
 def test_missing_months_are_named(place: Path):

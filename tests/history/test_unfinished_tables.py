@@ -12,7 +12,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.site.village_data import load_village, read_history
-from tests.support.git.first_records import LEDGER, NewCounty
+from tests.support.git.first_records import LEDGER, VILLAGE, NewCounty
 from tests.support.git.repositories import left_alone
 
 MENDED, LONGER = LEDGER.replace("300", "310"), f"{LEDGER}2026-08-20,修水渠,,100\n"
@@ -60,3 +60,12 @@ def test_no_page_gives_a_balance_for_the_end_of_an_unfinished_month(tmp_path: Pa
 
     for address in ("", "finance", "finance/2026-08", "year"):
         assert "8月5日" in county.page(address) and "8月31日" not in county.page(address), address
+
+
+def test_a_balance_that_is_computed_from_an_unfinished_month_says_so(tmp_path: Path):
+    county = county_with(tmp_path, {"08-10": LEDGER})
+    county.write(f"{VILLAGE}/finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-03,电费,,100\n")
+
+    county.run("build", "--workers", "1", "--as-of", "2026-10-20")
+
+    assert "51,600" in county.page("") and "记到2026年8月5日" in county.page("")

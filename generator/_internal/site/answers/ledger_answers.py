@@ -31,6 +31,7 @@ from generator._internal.site.answers.time_spans import (
     part_span,
     previous,
     source_of,
+    unfinished_gaps,
 )
 from generator._internal.site.ledger_summary import covered_until
 from generator._internal.site.parts.number_text import YUAN, day
@@ -169,4 +170,16 @@ def _balance_remarks(village_data: VillageData, resources: Sequence[Resource]) -
     """Return what the balance of the ledgers of one period leaves out."""
     count = sum(not one.is_held_back for one in files_of(village_data, resources[-1]))
     others = [] if len(resources) >= count else [_("这一期还有别的表，没有算在里面。")]
+    if village_data.unfinished:
+        others += unfinished_gaps(village_data, _computed_from(village_data, resources[-1]))
     return (*others, *remarks_on(village_data, resources), *moved_remarks(village_data, resources[-1]))
+
+
+def _computed_from(village_data: VillageData, resource: Resource) -> list[Resource]:
+    """Return the ledgers up to ``resource`` since the last one that states its balance, oldest first."""
+    chain = [resource]
+    while chain[0].table.schema.name_of("balance") in chain[0].table.unstated and (
+        before := previous(village_data, chain[0])
+    ):
+        chain = [*before, *chain]
+    return chain

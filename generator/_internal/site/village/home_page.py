@@ -311,14 +311,16 @@ def _recent(village_data: VillageData) -> Iterator[ListLink]:
         for obligation in village_data.checked_village.obligations
         if obligation.resource is not None and not obligation.resource.is_held_back
     ]
-    published.sort(key=_posting_date, reverse=True)
+    published.sort(key=lambda obligation: _posting_date(village_data, obligation), reverse=True)
     for obligation in published[:_MAX_RECENT]:
         assert obligation.resource is not None
         yield obligation_line(village_data, obligation)
 
 
-def _posting_date(obligation: Obligation) -> str:
+def _posting_date(village_data: VillageData, obligation: Obligation) -> str:
     posted = obligation.first_posted_on if obligation.is_posted else None
+    if posted is None and obligation.resource is not None:
+        posted = village_data.committed_on(obligation.resource)
     return (posted or obligation.period.start).isoformat()
 
 
