@@ -35,7 +35,7 @@ _DATA_MODULES = {
     "git/trailers.py",
     "records/publications_file.py",
     "records/party_file.py",
-    "records/csv_file.py",
+    "records/canonical_form.py",
     "config/catalogue/row_rules.py",
     "records/marks_file.py",
     "site/public_table.py",

@@ -19,10 +19,23 @@ from tests.bench.measure import Run, RunFailed, size_mb
 from tests.bench.mkdocs_peer import mkdocs_village_s
 from tests.bench.names import ROOT
 from tests.bench.publishing import publish_figures
+from tests.bench.resaved import resaved_figures
 from tests.bench.starting import start_figures
 from tests.bench.validating import validating_figures
 
-SIDES = ("ours", "flags", "hugo", "mkdocs", "diff", "history", "validate", "publish", "start", "bank")
+SIDES = (
+    "ours",
+    "flags",
+    "hugo",
+    "mkdocs",
+    "diff",
+    "history",
+    "validate",
+    "publish",
+    "start",
+    "bank",
+    "resaved",
+)
 RUNS = 2
 FAST_VILLAGES, FAST_MKDOCS_VILLAGES, MKDOCS_VILLAGES = 20, 3, 10
 
@@ -81,6 +94,8 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) ->
             _keep_best(figures, _ours(county, output / f"ours-{turn}"))
         if "ours" in only or "flags" in only:
             _keep_best(figures, _flags(county, output))
+    if "resaved" in only:
+        figures |= resaved_figures(county, output / "resaved")
     if "diff" in only:
         figures |= diff_figures(output / "diff")
     if "validate" in only:

@@ -20,8 +20,8 @@ SIDES = ("ours", "frictionless")
 _EVERY = 7  # so many tables lie between two that are damaged
 # One for each kind of constraint, and one for each type: the item, the column and what is written there.
 DAMAGES: Sequence[tuple[str, int, str]] = (
-    ("finance", 0, ""),
-    ("finance", 0, "1"),
+    ("finance", 3, ""),
+    ("finance", 0, "甲"),
     ("finance", 0, "002"),
     ("finance", 1, "2026-02-30"),
     ("finance", 3, "长" * 61),

@@ -5,9 +5,10 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from generator._internal.formats.cells.text_file import ROW_LIMIT
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import Table
-from generator._internal.records.csv_file import ROW_LIMIT, read_csv
+from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 from tests.support.hypothesis_examples import scaled
 from tests.support.readers.fields import field_of, schema_of

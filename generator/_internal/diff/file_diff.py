@@ -26,6 +26,7 @@ from generator._internal.messages import N_, WORDING, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
+from generator._internal.records.canonical_form import looks_canonical
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.csv_file import saved_table
 from generator._internal.records.full_form import full_form
@@ -144,7 +145,8 @@ def tables_by_part(
     if not subject.path.lower().endswith(".csv"):
         return {} if is_list else _document(text, subject.item)
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
-    table = respelt_table(content, subject.schema, subject.path)
+    is_plain = looks_canonical(text, subject.schema)
+    table = None if is_plain else respelt_table(content, subject.schema, subject.path)
     table = parse_text_table(text, near_table) if table is None else table
     if isinstance(table, CompareProblem):
         return table

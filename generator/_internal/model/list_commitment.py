@@ -42,12 +42,12 @@ class ListCommitment:
         """Return whether this commits to the values of ``table``, in the current format or that of 0.1."""
         if self.rows > len(table) and (literal := _with_total_rows(table)) is not None:
             table = literal
-        expected = commitment_of(table, salt)
-        same_root = replace(self, root=expected.root)
-        if same_root != expected and same_root != replace(expected, standard={}, groups={}):
+        if (self.rows, self.totals) != (len(table), totals_of(table)):
             return False
-        roots = (root_of(replace(table, texts=texts), bytes.fromhex(salt)) for texts in _spellings(table))
-        return self.root == expected.root or self.root in roots
+        if (self.standard, self.groups) not in (({}, {}), (standard_of(table), group_totals_of(table))):
+            return False
+        key = bytes.fromhex(salt)
+        return any(root_of(replace(table, texts=texts), key) == self.root for texts in _spellings(table))
 
 
 def _with_total_rows(table: Table) -> Table | None:
@@ -69,6 +69,8 @@ def _with_total_rows(table: Table) -> Table | None:
 
 def _spellings(table: Table) -> Iterator[Mapping[str, Sequence[str]]]:
     """Yield the texts that a list may have had when it was sealed: a spreadsheet saves 5.20 as 5.2."""
+    if table.written is None:
+        yield table.texts
     numbers = [f for f in table.schema.fields if f.type == "number" and f.name in table.texts]
     choices = []
     for column in numbers[:_MOST_RESPELT]:
@@ -81,8 +83,8 @@ def _spellings(table: Table) -> Iterator[Mapping[str, Sequence[str]]]:
         )
     for chosen in product(*choices):
         yield {**table.texts, **dict(chosen)}
-    if table.written:
-        yield table.written
+    if table.written is not None:
+        yield from filter(None, (table.texts, table.written))
 
 
 def commitment_of(table: Table, salt: str) -> ListCommitment:

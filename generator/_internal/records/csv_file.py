@@ -3,29 +3,23 @@
 from __future__ import annotations
 
 import csv
-import io
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
 from typing import TYPE_CHECKING
 
-from generator._internal.formats.cells.text_file import ROW_LIMIT, TextProblem, detect_and_decode
+from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
+from generator._internal.records.canonical_form import read_canonical
 from generator._internal.records.source_file import SIZE_LIMIT
 from generator._internal.records.table_reader import TableReader
-from generator._internal.system.lazy_regex import lazy_regex
 
 if TYPE_CHECKING:
     from generator._internal.records.saved.saved_table import SavedTable
 
-# What a valid cell may hold and the reader would still change: spaces at its ends, or the word of a total.
-_SPACES = (" ,", ", ", " \n", "\n ", " \r", "\t", "\u3000", "\xa0")
-_TOTAL = lazy_regex(r"[合小总共累月页 ]计|总[额数共和金收支]")
-_DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
 _DOS_END = "\x1a"
 # Our own limit reports a long cell at its position; the library's limit would abort the whole file.
 csv.field_size_limit(SIZE_LIMIT)
@@ -39,7 +33,7 @@ def read_csv(
     if isinstance(decoded, Finding):
         return Table.empty(reader.schema), [decoded]
     text, is_utf8 = decoded
-    if is_utf8 and (found := _read_canonical(text, file, reader)):
+    if is_utf8 and (found := read_canonical(text, file, reader)):
         return found
     saved = _read_saved(text, file, reader, village)
     table, findings = Table.empty(reader.schema), list(saved.findings)
@@ -87,29 +81,6 @@ def _read_saved(text: str, file: str, reader: TableReader, village: Village | No
     return read_saved(text, file, reader, village)
 
 
-def _read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]] | None:
-    """Return a table whose form and cells are plainly canonical; None if it needs a closer look."""
-    schema = reader.schema
-    if any(space in text for space in _SPACES) or (plain := _plain_columns(text)) is None:
-        return None
-    header, columns = plain
-    if tuple(header) not in reader.right_headers:
-        if header != [field.name for field in schema.columns_of(header)]:
-            return None
-        reader.right_headers.add(tuple(header))
-    texts = dict(zip(header, columns, strict=True))
-    if schema.rows.monthly_items is not None:
-        if _DATE_FOR_PERIOD.search(",".join(texts["期间"])):
-            return None
-    elif (
-        not schema.rows.has_totals
-        and ("计" in text or "总" in text)
-        and _TOTAL.search(text, text.index("\n"))
-    ):
-        return None
-    return reader.read_plain(texts, range(2, len(columns[0]) + 2), file)
-
-
 def _read_columns(
     columns: Mapping[str, Sequence[str]], lines: Sequence[int], file: str, reader: TableReader
 ) -> tuple[Table, list[Finding]]:
@@ -123,39 +94,6 @@ def _read_columns(
             unstated.add(field.name)
     table, findings = reader.read([filled.get(field.name) for field in reader.schema.fields], lines, file)
     return replace(table, unstated=frozenset(unstated)) if unstated else table, findings
-
-
-def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
-    """Return header and columns of a simple table; None for any other.
-
-    A simple table has no blank lines, and the same number of cells in every line.
-    """
-    text = text.replace("\r\n", "\n")
-    if "\r" in text or "\n" not in text:
-        return None
-    if '"' in text:
-        return _quoted_columns(text)
-    head, _end, body = text.partition("\n")
-    body = body.removesuffix("\n")
-    rows, width = body.count("\n") + 1, head.count(",") + 1
-    blank = f"\n{',' * (width - 1)}\n"
-    if width == 1 or rows >= ROW_LIMIT or not head.strip(",") or blank in f"\n{body}\n":
-        return None
-    # Each line break starts a cell. If all breaks land in the first column, all lines are equally wide.
-    cells = body.replace("\n", ",\n").split(",")
-    first = "".join(cells[::width]).split("\n")
-    if len(cells) != rows * width or len(first) != rows:
-        return None
-    return head.split(","), [first, *(cells[position::width] for position in range(1, width))]
-
-
-def _quoted_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
-    try:
-        header, *rows = islice(csv.reader(io.StringIO(text, newline=""), strict=True), ROW_LIMIT + 1)
-    except csv.Error:
-        return None
-    is_simple = len(rows) < ROW_LIMIT and set(map(len, rows)) == {len(header)} and all(map(any, rows))
-    return (header, list(map(list, zip(*rows, strict=True)))) if is_simple else None
 
 
 def decode_csv(content: bytes, file: str) -> str | Finding:

@@ -44,13 +44,14 @@ class TableReader:
     """Reads tables of one schema; made once per process and schema.
 
     With ``hides_values`` findings never quote a cell, because the table lists persons. ``right_headers``
-    caches valid headers, which a village repeats hundreds of times.
+    caches valid headers, which a village repeats hundreds of times, and ``spellings`` respelt cells.
     """
 
     def __init__(self, schema: TableSchema, *, hides_values: bool = False) -> None:
         self.schema = schema
         self.hides_values = hides_values
         self.right_headers: set[tuple[str, ...]] = set()
+        self.spellings: dict[str, dict[str, str]] = {}
         self._validator = FrictionlessValidator(schema)
         self._parsers = [(field, ColumnParser(field)) for field in schema.fields]
         fields = [schema.field_named(name) for name in schema.primary_key]

@@ -60,7 +60,9 @@ def _read(sheet: Sheet, file: str, reader: TableReader, village: Village | None)
     ]
     rows = list(_whole_rows(sheet.body[:end], sheet.heading[1], found, file, findings))
     lines = [line for line, _row in rows]
-    columns = _spelt(rows, found, schema, Speller(file, lines, period, sheet.separator == ";"))
+    columns = _spelt(
+        rows, found, schema, Speller(file, lines, period, sheet.separator == ";", reader.spellings)
+    )
     ledger = Ledger(columns, schema, len(rows)) if schema.rows.accounts is not None else None
     if ledger:
         ledger.settle_openings(period, has_balances=schema.name_of("balance") in found)
@@ -126,6 +128,10 @@ def _spelt(
     columns = {field.name: [""] * len(rows) for field in schema.columns_of(found)}
     for name, column in found.items() if rows else ():
         columns[name] = speller.column(column, cells[column.position])
+        # A download writes defaults out, and may come back as the next version of its record.
+        default, is_account = column.field.default, name in (schema.rows.accounts or ())
+        if default and default in columns[name] and (not is_account or {default, ""} >= set(columns[name])):
+            columns[name] = ["" if text == default else text for text in columns[name]]
     if rows and (monthly := schema.rows.monthly_items) is not None:
         pairs = zip(columns["项目"], cells[found["期间"].position], strict=True)
         columns["期间"] = [spell_period(text.strip(), is_month=item in monthly) for item, text in pairs]

@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from itertools import filterfalse
 
 from generator._internal.formats.cells.amounts import is_plain_decimal
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
@@ -18,7 +19,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.finding import Place
 from generator._internal.model.item import Field
 from generator._internal.model.period import Period
-from generator._internal.records.column_parsers import CELL_LIMIT, number_form
+from generator._internal.records.column_parsers import CELL_LIMIT, KEPT, number_form
 from generator._internal.records.saved.headings import Column
 from generator._internal.records.saved.sheet import UnreadableError
 from generator._internal.system.lazy_regex import lazy_regex
@@ -40,12 +41,16 @@ _LONGEST_NUMBER = 24
 
 @dataclass(frozen=True, slots=True)
 class Speller:
-    """Respells the columns of one file, whose rows stand on ``lines``."""
+    """Respells the columns of one file, whose rows stand on ``lines``.
+
+    ``known`` keeps by column the dates and running numbers that a county's files repeat.
+    """
 
     file: str
     lines: Sequence[int]
     period: Period | None
     has_semicolons: bool
+    known: dict[str, dict[str, str]]
 
     def column(self, column: Column, cells: Sequence[str]) -> list[str]:
         """Return ``cells`` respelt; raises UnreadableError at the first that has two readings."""
@@ -56,8 +61,15 @@ class Speller:
         elif field.type == "date":
             spelt = self._dates(field, texts, distinct)
         else:
-            spelt = {text: spell(text, field) for text in _unusual(distinct, field)}
+            spelt = self._spelt(_unusual(distinct, field), field)
         return list(map(spelt.get, texts, texts)) if spelt else texts
+
+    def _spelt(self, texts: Sequence[str], field: Field) -> dict[str, str]:
+        known = self.known.setdefault(field.name, {})
+        if len(known) > KEPT:
+            known = self.known[field.name] = {}
+        known.update({text: spell(text, field) for text in texts if text not in known})
+        return {text: known[text] for text in texts}
 
     def _place(self, field: Field, texts: Sequence[str], text: str) -> Place:
         return Place(self.file, self.lines[texts.index(text)], field.name)
@@ -68,15 +80,15 @@ class Speller:
         # Semicolons are the separator of countries that write a thousand as 1.000.
         for text in filter(_THOUSAND_OR_FRACTION.fullmatch, distinct) if self.has_semicolons else ():
             raise UnreadableError("number-ambiguous", self._place(field, texts, text))
-        for text in distinct:
-            if is_scaled or not (is_plain(text) or _may_be_thousands(text)):
+        for text in distinct if is_scaled else filterfalse(is_plain, distinct):
+            if is_scaled or not _may_be_thousands(text):
                 has_comma = self.has_semicolons and _DECIMAL_COMMA.fullmatch(text)
                 number = text.replace(".", "").replace(",", ".") if has_comma else text
                 spelt[text] = spell(number, field, column.factor)
         return spelt
 
     def _dates(self, field: Field, texts: Sequence[str], distinct: Collection[str]) -> dict[str, str]:
-        spelt = {text: spell(text, field) for text in distinct if not _ISO_DAY.fullmatch(text)}
+        spelt = self._spelt(list(filterfalse(_ISO_DAY.fullmatch, distinct)), field)
         unread = [text for text, day in spelt.items() if day == text]
         # Only a row's own date lies in the file's period, and so may go without its year.
         period = self.period if field.role == "date" else None

@@ -1,0 +1,106 @@
+"""Recognises quickly that a CSV text has the canonical form, so that nothing in it needs respelling."""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from itertools import islice
+
+from generator._internal.formats.cells.text_file import ROW_LIMIT
+from generator._internal.model.finding import Finding
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.table import Table
+from generator._internal.records.column_parsers import CELL_LIMIT, number_form
+from generator._internal.records.table_reader import TableReader
+from generator._internal.system.lazy_regex import lazy_regex
+
+# What a valid cell may hold and the reader would still change: spaces at its ends, or the word of a total.
+_SPACES = "\t\u3000\xa0"
+_SPACE_AT_END = lazy_regex(r' (?:[,"\r\n]|$|(?<=[,"\n] ))')
+_TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)|总[额数共和金收支]")
+_DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
+# Free text, unless a spreadsheet has made a date of it.
+_TEXT = r'(?![0-9]{4}[/年][0-9/月日]+[,\r\n]|[A-Z][a-z]{2}-)[^,"\r\n]++'
+
+
+def read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]] | None:
+    """Return a table whose form and cells are plainly canonical; None if it needs a closer look."""
+    schema = reader.schema
+    header = tuple(text[: text.find("\n")].removesuffix("\r").split(","))
+    if header not in reader.right_headers:
+        if header != tuple(field.name for field in schema.columns_of(header)):
+            return None
+        reader.right_headers.add(header)
+    if _has_spaces_or_totals(text, schema) or (plain := _plain_columns(text)) is None:
+        return None
+    texts = dict(zip(*plain, strict=True))
+    if schema.rows.monthly_items is not None and _DATE_FOR_PERIOD.search(",".join(texts["期间"])):
+        return None
+    if any(field.default in texts.get(field.name, ()) for field in schema.fields if field.default):
+        return None
+    return reader.read_plain(texts, range(2, len(texts[header[0]]) + 2), file)
+
+
+def looks_canonical(text: str, schema: TableSchema) -> bool:
+    """Return whether every cell has the canonical spelling, without splitting the text or validating it."""
+    end = text.find("\n")
+    header = text[:end].removesuffix("\r").split(",")
+    fields = schema.columns_of(header)
+    if header != [field.name for field in fields] or _has_spaces_or_totals(text, schema):
+        return False
+    row = ",".join(f"(?:{_cell_form(f)}{'' if f.is_required and not f.is_derived else '|'})" for f in fields)
+    try:
+        return re.compile(rf"(?:{row}\r?\n)*+").fullmatch(text, end + 1) is not None
+    except re.error:  # a county's pattern that cannot be a part of another
+        return False
+
+
+def _cell_form(field: Field) -> str:
+    if field.is_numeric:
+        return number_form(field).pattern
+    if "enum" in field.constraints:
+        return "|".join(map(re.escape, field.constraints["enum"]))
+    if "pattern" in field.constraints:
+        return rf"(?=[^\n]{{1,{CELL_LIMIT}}}+\n)(?:{field.constraints['pattern']})"
+    return {"date": "[0-9]{4}-[0-9]{2}-[0-9]{2}", "boolean": "是|否|true|false"}.get(field.type, _TEXT)
+
+
+def _has_spaces_or_totals(text: str, schema: TableSchema) -> bool:
+    if any(space in text for space in _SPACES) or (" " in text and _SPACE_AT_END.search(text)):
+        return True
+    may_have_total = not schema.rows.has_totals and ("计" in text or "总" in text)
+    return may_have_total and _TOTAL.search(text, text.find("\n")) is not None
+
+
+def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
+    """Return header and columns of a simple table; None for any other.
+
+    A simple table has no blank lines, and the same number of cells in every line.
+    """
+    text = text.replace("\r\n", "\n")
+    if "\r" in text or "\n" not in text:
+        return None
+    if '"' in text:
+        return _quoted_columns(text)
+    head, _end, body = text.partition("\n")
+    body = body.removesuffix("\n")
+    rows, width = body.count("\n") + 1, head.count(",") + 1
+    blank = f"\n{',' * (width - 1)}\n"
+    if width == 1 or rows >= ROW_LIMIT or not head.strip(",") or blank in f"\n{body}\n":
+        return None
+    # Each line break starts a cell. If all breaks land in the first column, all lines are equally wide.
+    cells = body.replace("\n", ",\n").split(",")
+    first = "".join(cells[::width]).split("\n")
+    if len(cells) != rows * width or len(first) != rows:
+        return None
+    return head.split(","), [first, *(cells[position::width] for position in range(1, width))]
+
+
+def _quoted_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
+    try:
+        header, *rows = islice(csv.reader(io.StringIO(text, newline=""), strict=True), ROW_LIMIT + 1)
+    except csv.Error:
+        return None
+    is_simple = len(rows) < ROW_LIMIT and set(map(len, rows)) == {len(header)} and all(map(any, rows))
+    return (header, list(map(list, zip(*rows, strict=True)))) if is_simple else None
