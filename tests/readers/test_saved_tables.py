@@ -151,3 +151,23 @@ def test_a_seal_does_not_hold_for_a_resaved_list_with_another_name():
 
     assert len(table) == len(one.table)
     assert not one.commitment.binds(table, one.salt)
+
+
+@pytest.mark.parametrize(
+    ("rows", "amounts"),
+    [
+        ("一组,田某甲,3,90\n全村,冉某乙,3,90\n", [90, 90]),
+        ("一组,田某甲,3,90\n一组,冉某乙,3,60\n合计,,3,150\n", [90, 60]),
+        ("合计,,6,150\n一组,田某甲,3,90\n一组,冉某乙,3,60\n", [90, 60]),
+        (
+            "一组,田某甲,3,90\n一组,冉某乙,3,60\n,一组小计,6,150\n二组,何某丙,1,30\n,合计,7,180\n",
+            [90, 60, 30],
+        ),
+    ],
+)
+def test_a_list_keeps_its_persons_and_leaves_out_its_totals(rows: str, amounts: list[int]):
+    reader = TableReader(tables()["subsidy"].item.schema, hides_values=True)
+
+    table, findings = read_csv(f"组别,姓名,月数,金额\n{rows}".encode(), "", reader)
+
+    assert (findings, table.column("金额")) == ([], amounts)

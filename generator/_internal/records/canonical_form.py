@@ -18,7 +18,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 # What a valid cell may hold and the reader would still change: spaces at its ends, or the word of a total.
 _SPACES = "\t\u3000\xa0"
 _SPACE_AT_END = lazy_regex(r' (?:[,"\r\n]|$|(?<=[,"\n] ))')
-_TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)|总[额数共和金收支]")
+_TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)")
 _DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
 # Free text, unless a spreadsheet has made a date of it.
 _TEXT = r'(?![0-9]{4}[/年][0-9/月日]+[,\r\n]|[A-Z][a-z]{2}-)[^,"\r\n]++'
@@ -69,7 +69,7 @@ def _cell_form(field: Field) -> str:
 def _has_spaces_or_totals(text: str, schema: TableSchema) -> bool:
     if any(space in text for space in _SPACES) or (" " in text and _SPACE_AT_END.search(text)):
         return True
-    may_have_total = not schema.rows.has_totals and ("计" in text or "总" in text)
+    may_have_total = not schema.rows.has_totals and "计" in text
     return may_have_total and _TOTAL.search(text, text.find("\n")) is not None
 
 

@@ -42,12 +42,13 @@ def find_columns(heading: Line, file: str, vocabulary: Vocabulary) -> dict[str, 
         if field.name in columns:
             raise UnreadableError("header-duplicate", place, column=field.name)
         columns[field.name] = _column(field, position, label, place)
-    if missing := [f.name for f in schema.fields if f.name not in columns and _is_needed(f, schema)]:
+    if missing := [f.name for f in schema.fields if f.name not in columns and is_needed(f, schema)]:
         raise UnreadableError("header-missing", Place(file, line, missing[0]), column="、".join(missing))
     return columns
 
 
-def _is_needed(field: Field, schema: TableSchema) -> bool:
+def is_needed(field: Field, schema: TableSchema) -> bool:
+    """Return whether every entry must state this field, since nothing else can give it."""
     return field.is_required and not (field.is_derived or field.default or field.name == schema.rows.counter)
 
 

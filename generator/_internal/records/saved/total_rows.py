@@ -12,6 +12,7 @@ from generator._internal.formats.cells.row_words import Role, may_hold_total, pr
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import OF_WHICH, ZERO
+from generator._internal.records.saved.headings import is_needed
 from generator._internal.records.saved.ledger_rows import Columns, Ledger, figure
 
 # A column, the figure that a total row has in it, and what it should have.
@@ -28,9 +29,7 @@ class TotalRows:
         self._count = len(columns[self._fields[0].name])
         self._figures = [f for f in self._fields if f.is_numeric and f.name != schema.rows.counter]
         self._needed = [
-            field
-            for field in self._fields
-            if field.is_required and not (field.is_derived or field.default) and any(columns[field.name])
+            field for field in self._fields if is_needed(field, schema) and any(columns[field.name])
         ]
         # These may be entries as well, and stay unless they add up.
         self._doubtful: set[int] = set()
@@ -39,8 +38,13 @@ class TotalRows:
 
     def _proposed(self) -> Iterator[tuple[int, Role]]:
         ledger, labels = self._ledger, dict(self._labels())
+        numbers = self._columns.get(self._schema.rows.counter, ())
+        has_numbers = any(numbers)
         for row, label in labels.items():
-            role, is_certain = proposed_role(label), not total_name(label) or self._is_incomplete(row)
+            # 全村 and 工资总额 may name an entry; 合计 and 本月小计 cannot.
+            is_bare = "计" in label and not total_name(label)
+            is_unnumbered = has_numbers and not numbers[row] and label.endswith("计")
+            role, is_certain = proposed_role(label), is_bare or is_unnumbered or self._is_incomplete(row)
             if (role is Role.OTHER and ledger and is_certain and not ledger.category[row]) or (
                 role is Role.TOTAL and is_certain
             ):
@@ -83,6 +87,9 @@ class TotalRows:
         for field in self._figures:
             cells = ["0" if row in skipped else text for row, text in enumerate(self._columns[field.name])]
             is_summed = field.role not in ("standard", "balance") and field.unit != "%"
+            # A total may repeat the number of months that all its rows have.
+            if field.role == "quantity" and len(set(self._columns[field.name])) == 1:
+                continue
             # An unreadable cell has a finding of its own.
             is_known = all(map(is_plain_decimal, set(cells) - (set() if field.is_derived else {""})))
             if is_summed and is_known:
@@ -91,15 +98,17 @@ class TotalRows:
 
     def prove(self, lines: Sequence[int], file: str) -> list[Finding]:
         """Return the error of the first wrong total, and give up the doubtful rows that are entries."""
-        findings, bounds = [], [-1, *self.rows, self._count]
-        for before, row, after in zip(bounds, bounds[1:], bounds[2:], strict=False):
+        doubtful = (section for section in self._sections() if section[0] in self._doubtful)
+        if entries := {section[0] for section in doubtful if self._wrong_sum(*section)}:
+            self.rows = {row: role for row, role in self.rows.items() if row not in entries}
+            self._sums = self._running_sums()
+        findings = []
+        for row, before, after in self._sections():
             for entry in range(before + 1, row):
                 if self._ledger:
                     self._ledger.enter(entry)
             wrong = self._wrong_sum(row, before, after) or self._wrong_balance(row)
-            if wrong and row in self._doubtful:
-                del self.rows[row]
-            elif wrong:
+            if wrong:
                 name, stated, computed = wrong
                 place = Place(file, lines[row], name)
                 if computed is None or not is_plain_decimal(stated):
@@ -109,6 +118,11 @@ class TotalRows:
                         Finding.of("total-wrong", place, gap=f"{abs(figure(stated) - computed):,f}")
                     )
         return findings[:1]
+
+    def _sections(self) -> Iterator[tuple[int, int, int]]:
+        """Yield each of the ``rows``, with the one before it and the one after it."""
+        bounds = [-1, *self.rows, self._count]
+        return zip(bounds[1:], bounds, bounds[2:], strict=False)
 
     def _wrong_sum(self, row: int, before: int, after: int) -> _Difference | None:
         """Return a difference unless the row adds up its section, all above it, or the whole table."""
