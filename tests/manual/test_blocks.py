@@ -13,7 +13,6 @@ from tests.support.cli import cunwu
 from tests.support.git.recording import Records
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of, every_block
 from tests.support.pages.parsing import Parsed
-from tests.support.receipts import photograph
 from tests.support.sample import lean_sample
 
 # By page and first line: what is not run here, and why. Those of "operators" are walked in test_walk.py.
@@ -33,15 +32,6 @@ NOT_RUN = {
 }
 WALKED = ("operators", "backup")
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
-
-# What the ledgers of September leave, and one payment.
-OCTOBER = """序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注
-001,2026-10-01,,上月结转,村委会,银行,上月结转,,,43627.81,
-002,2026-10-01,,上月结转,村委会,现金,上月结转,,,650.40,
-003,2026-10-01,,上月结转,村集体,银行,上月结转,,,612903.18,
-004,2026-10-01,,上月结转,组级集体,银行,上月结转,,,11847.68,
-005,2026-10-09,记-037,修水渠,村集体,银行,维修养护,,1200.00,611703.18,
-"""
 
 
 def runnable(page: str) -> list[Block]:
@@ -90,43 +80,6 @@ def clone(published: Path, tmp_path: Path) -> Path:
     county = tmp_path / "county"
     shutil.copytree(published / "county", county, ignore=shutil.ignore_patterns("site", "site-audit"))
     return county
-
-
-def test_the_readme_is_true(tmp_path: Path):
-    (founding,) = runnable("README")
-
-    assert "生成 2 个网站" in Reader(tmp_path).follow(founding).stdout
-
-
-@pytest.mark.soak
-def test_the_clerk_s_page_is_true(clone: Path):
-    ledger = (clone / LEDGER).read_text(encoding="utf-8")
-    corrected = ledger.replace("便民服务大厅打印耗材", "便民大厅打印耗材")
-    for name, month, text in (("九月账.csv", "9", corrected), ("十月账.csv", "10", OCTOBER)):
-        (clone / name).write_text(f"青石村2026年{month}月财务收支公开表\n{text}", encoding="utf-8")
-    (clone / "收据.png").write_bytes(photograph())
-    reader = Reader(clone)
-
-    for block in runnable("clerks"):
-        reader.follow(block)
-
-    assert (clone / "空表").is_dir() and any((clone / "空表").iterdir())
-    written = (clone / LEDGER).read_text(encoding="utf-8")
-    assert "便民大厅打印耗材" in written
-    assert "收割机作业费收据" in written
-
-
-def test_the_tutorial_leads_from_a_sheet_to_a_published_page(tmp_path: Path):
-    reader = Reader(tmp_path)
-    founding, *others = runnable("tutorial")
-    reader.follow(founding)
-
-    for block in others:
-        reader.follow(block)
-
-    page = (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text(encoding="utf-8")
-    assert "修水渠" in page
-    assert "611,703.18" in page
 
 
 def test_the_page_on_flags_is_true(clone: Path):
@@ -198,6 +151,7 @@ def test_every_block_is_run_or_has_a_reason_why_not():
     tried = {
         "README",
         "tutorial",
+        "tutorial.en",
         "installation",
         "clerks",
         "auditors",

@@ -82,10 +82,10 @@ def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], br
     with browser.new_context(viewport=DESK) as context:
         page = context.new_page()
         page.goto((manual / "index.html").as_uri())
-        page.click("article a[href^='tutorial']")
+        page.click("article a[href^='desk']")
         page.wait_for_load_state()
 
-        assert page.inner_text("h1") == "从一张表到一个网页"
+        assert page.inner_text("h1") == "填报台怎样用"
         assert page.evaluate("[...document.images].map(image => image.naturalWidth > 0)") == [True] * 6
 
 
@@ -147,6 +147,7 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
         "performance",
         "python",
         "threat-model",
+        "tutorial.en",
     )
     assert english == [f"{name}/index.html" for name in names]
 

@@ -22,7 +22,7 @@ FOLDER = MANUAL_FOLDER
 # The chapters by their folder, in the order of the menu and of the index's headings.
 # A chapter's address is its name alone, so moving it to another section breaks no link.
 SECTIONS = {
-    "start": ("tutorial", "installation", "overview"),
+    "start": ("tutorial", "tutorial.en", "installation", "overview"),
     "guides": (
         "villagers",
         "clerks",
@@ -36,6 +36,7 @@ SECTIONS = {
         "troubleshooting",
     ),
     "reference": (
+        "files",
         "commands",
         "findings",
         "settings",
