@@ -21,7 +21,7 @@ _SPACE_AT_END = lazy_regex(r' (?:[,"\r\n]|$|(?<=[,"\n] ))')
 _TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)")
 _DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
 # Free text, unless a spreadsheet has made a date of it.
-_TEXT = r'(?![0-9]{4}[/年][0-9/月日]+[,\r\n]|[A-Z][a-z]{2}-)[^,"\r\n]++'
+_TEXT = r'(?![0-9]{4}[/年][0-9/月日]+(?:,|$)|[A-Z][a-z]{2}-)[^,"]+'
 
 
 def read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]] | None:
@@ -51,9 +51,11 @@ def looks_canonical(text: str, schema: TableSchema) -> bool:
         return False
     row = ",".join(f"(?:{_cell_form(f)}{'' if f.is_required and not f.is_derived else '|'})" for f in fields)
     try:
-        return re.compile(rf"(?:{row}\r?\n)*+").fullmatch(text, end + 1) is not None
+        fits = re.compile(row).fullmatch
     except re.error:  # a county's pattern that cannot be a part of another
         return False
+    lines = text[end + 1 :].splitlines()
+    return max(map(len, lines), default=0) <= CELL_LIMIT and all(map(fits, lines))
 
 
 def _cell_form(field: Field) -> str:
@@ -62,7 +64,7 @@ def _cell_form(field: Field) -> str:
     if "enum" in field.constraints:
         return "|".join(map(re.escape, field.constraints["enum"]))
     if "pattern" in field.constraints:
-        return rf"(?=[^\n]{{1,{CELL_LIMIT}}}+\n)(?:{field.constraints['pattern']})"
+        return str(field.constraints["pattern"])
     return {"date": "[0-9]{4}-[0-9]{2}-[0-9]{2}", "boolean": "是|否|true|false"}.get(field.type, _TEXT)
 
 
