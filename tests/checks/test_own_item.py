@@ -47,9 +47,9 @@ def table_ending(root: Path, last: str) -> Resource:
 @pytest.mark.parametrize(
     ("last", "codes"),
     [
-        ("合计,294.00,", ["total-stray"]),
-        ("总 计,294.00,", ["total-stray"]),
-        ("东片小计,294.00,", ["total-stray"]),
+        ("合计,294.00,", []),
+        ("总 计,294.00,", []),
+        ("东片小计,294.00,", []),
         ("合计,249.00,", ["total-suspected"]),
         ("全村,294.00,", ["total-stray"]),
         ("其中：养殖场,60.00,", ["of-which-stray"]),
@@ -58,7 +58,7 @@ def table_ending(root: Path, last: str) -> Resource:
         ("水管总额,50.00,", []),
     ],
 )
-def test_a_total_row_holds_its_table_back_only_where_it_is_a_sum(root: Path, last: str, codes: list[str]):
+def test_a_sum_holds_its_table_back_only_where_it_may_be_an_entry(root: Path, last: str, codes: list[str]):
     resource = table_ending(root, last)
 
     assert [finding.code for finding in resource.findings] == codes

@@ -19,7 +19,7 @@ LIST = "序号,姓名,金额\n1,张大山,500\n"
 def county(folder: Path, below: str = "") -> Repo:
     repo = Repo(folder / "county")
     repo.write(f"{below}site_config/county.yaml", "content: content\nprivate_content: lists\n")
-    for name in ("subsidy", "cadre_pay"):
+    for name in ("subsidy", "appraisal", "finance"):
         repo.write(f"{below}schemas/{name}.yaml", (ROOT / f"schemas/{name}.yaml").read_bytes())
     repo.commit()
     return repo
@@ -39,7 +39,8 @@ def lists_among(leaks) -> list[str]:
         ("content/名单.txt", True),
         ("content/dong/xi/subsidy/2026Q4.sealed.yaml", False),
         ("content/dong/xi/subsidy/.gitkeep", False),
-        ("content/dong/xi/cadre_pay/2026.csv", False),
+        ("content/dong/xi/appraisal/2026.csv", False),
+        ("content/dong/xi/finance/2026-10.csv", True),
         ("lists/dong/xi/subsidy/2026Q4.csv", False),
     ],
 )

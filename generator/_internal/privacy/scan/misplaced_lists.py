@@ -9,11 +9,11 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
 from generator._internal.privacy.extractors.extract import read_file
@@ -23,6 +23,8 @@ SETTINGS, SCHEMAS = "site_config/county.yaml", "schemas/"
 _SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.yaml)")
 _NAME = re.compile(rb"""\bname["']?\s*:\s*["']?([a-z0-9_]+)""")
 _TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".et", ".ods", ".docx")
+_SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
+_HEAD_LINES = 20
 _REGISTER = "publications.csv"
 # Hidden files and notes that may lie beside the commitments.
 _NO_RECORDS = (".", "readme", "thumbs.db", "desktop.ini")
@@ -56,7 +58,9 @@ class PublicFolders:
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), None)
         if item is None:
             return name != _REGISTER and name.endswith(_TABLES) and self._has_headings(name, read() or b"")
-        if not self._private_schema(item) or name.endswith(COMMITMENT_SUFFIX):
+        if not self._private_schema(item):
+            return name.endswith(_TABLES) and self._is_in_place_of(item, name, read() or b"")
+        if name.endswith(COMMITMENT_SUFFIX):
             return False
         return name.endswith(_TABLES) or not name.startswith(_NO_RECORDS)
 
@@ -68,13 +72,35 @@ class PublicFolders:
         newest = max(map(_mapping, versions), key=lambda schema: _disclosure(schema, "valid_from"))
         return newest if _disclosure(newest, "private") == "true" else {}
 
+    def _is_in_place_of(self, item: str, name: str, content: bytes) -> bool:
+        """Return whether a public item's file has a column of persons that the item does not have."""
+        if not name.endswith(".csv"):
+            return self._has_headings(name, content)
+        own = b"".join(self._schemas[item])
+        first = content.partition(b"\n")[0].strip().split(b",")
+        if len(first) > 1 and all(cell and cell in own for cell in first):
+            return False
+        for line in (decode_or_none(content) or "").split("\n", _HEAD_LINES)[:_HEAD_LINES]:
+            texts = {without_brackets(text)[0] for text in _SEPARATOR.split(line)}
+            if self._are_headings({text for text in texts if text.encode() not in own}, texts):
+                return True
+        return False
+
+    def _are_headings(self, persons: set[str], amounts: set[str]) -> bool:
+        return any(
+            not persons.isdisjoint(of_persons) and not amounts.isdisjoint(of_amounts)
+            for of_persons, of_amounts in self._list_headings
+        )
+
+    @cached_property
+    def _list_headings(self) -> list[tuple[set[str], set[str]]]:
+        schemas = filter(None, map(self._private_schema, self._schemas))
+        return [({*_headings(schema, "person")}, {*_headings(schema, "amount")}) for schema in schemas]
+
     def _has_headings(self, name: str, content: bytes) -> bool:
         """Return whether a table has what a list calls its persons, and what it calls their amounts."""
-        texts = set(map(normalise_label, _texts(name, content)))
-        return any(
-            all(not texts.isdisjoint(_headings(schema, role)) for role in ("person", "amount"))
-            for schema in map(self._private_schema, self._schemas)
-        )
+        texts = {without_brackets(text)[0] for text in _texts(name, content)}
+        return self._are_headings(texts, texts)
 
 
 @lru_cache(maxsize=16)
@@ -98,7 +124,7 @@ def _headings(schema: Mapping[str, Any], role: str) -> Iterator[str]:
 def _texts(name: str, content: bytes) -> Iterator[str]:
     """Yield the cells of a table; the scan's own reader of text passes over those that hold no number."""
     if text := decode_or_none(content):
-        yield from re.split(r'[,;"\t\r\n]', text)
+        yield from _SEPARATOR.split(text)
     for extracted in read_file(name, content, Limits()):
         pieces = extracted.pieces if isinstance(extracted, Row) else (extracted,)
         yield from (piece.text for piece in pieces if isinstance(piece, Piece))

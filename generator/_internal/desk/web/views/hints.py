@@ -91,12 +91,24 @@ _HINTS: Mapping[str, str] = {
         N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里"),
     ),
     **dict.fromkeys(
-        ("holidays-unknown", "list-missing", "seal-form", "seal-missing", "seal-stale"),
+        (
+            "item-must-be-private",
+            "private-person-list",
+            "holidays-unknown",
+            "list-missing",
+            "seal-form",
+            "seal-missing",
+            "seal-stale",
+        ),
         N_("这一处不用改表，请告诉县里"),
     ),
     **dict.fromkeys(
         ("header-absent", "header-duplicate", "header-missing", "header-unknown", "row-unread"),
         N_("请把原来的表在这里重新交一次"),
+    ),
+    "publication-missing": N_("请补上审核和张贴的日期"),
+    "sheet-scheme-unknown": N_(
+        "几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"
     ),
     "header-personal": N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
     "receipt-missing": N_("请在「附票据」里拿掉这一张，重新附上"),
