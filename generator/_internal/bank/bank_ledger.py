@@ -49,6 +49,21 @@ def _entered(row: Row) -> Iterator[str]:
                 yield f"{column.name}={text}"
 
 
+def undivided_months(books: Books) -> frozenset[Period]:
+    """Return the months whose ledger does not tell cash from bank; ask through ``books.once``."""
+    return frozenset(
+        month
+        for resource in books.resources(LEDGER)
+        if resource.table.has_default(resource.table.schema.name_of("account"))
+        for month in months_between(resource.period.start, resource.period.end)
+    )
+
+
+def bank_months(books: Books) -> frozenset[Period]:
+    """Return the months that can be held against the bank."""
+    return books.months - books.once(undivided_months)
+
+
 def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
     """Return each entity's months, of those that the ledger covers; ask through ``books.once``."""
     found: dict[str, dict[Period, LedgerMonth]] = {}
@@ -64,7 +79,7 @@ def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
                 balance += total(own)
     for entity, months in found.items():
         found[entity], balance = {}, ZERO
-        for period in sorted(books.months):
+        for period in sorted(bank_months(books)):
             # A month without a row of this account leaves it as it was.
             month = found[entity][period] = months.get(period) or LedgerMonth(balance)
             month.lines.sort(key=lambda line: line.day)

@@ -8,7 +8,7 @@ from functools import cache
 from typing import NamedTuple
 
 from generator._internal.bank.bank_files import BankFiles, Explanation, read_bank_files
-from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
+from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger, bank_months
 from generator._internal.bank.contradictions import doubt, is_others_charge, is_shown
 from generator._internal.bank.coverage import Coverage
 from generator._internal.bank.lines import BankAccount, Line, LineKind, Statement, total
@@ -132,9 +132,9 @@ def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
     _name_outsiders(books, files.statements)
     for entity in {statement.account.entity for statement in files.statements}:
         own = sorted((s for s in files.statements if s.account.entity == entity), key=lambda s: s.month)
-        ledger = books.once(bank_ledger).get(entity) or {month: LedgerMonth() for month in books.months}
+        ledger = books.once(bank_ledger).get(entity) or {month: LedgerMonth() for month in bank_months(books)}
         _name_payees(books, ledger)
-        found += _reconcile_entity(entity, Coverage(own, books.months), own, ledger, files.explanations)
+        found += _reconcile_entity(entity, Coverage(own, bank_months(books)), own, ledger, files.explanations)
     return sorted(found, key=lambda one: (one.month, one.entity))
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from io import FileIO
@@ -12,6 +11,7 @@ from pathlib import Path
 
 from generator._internal import MANUAL_FOLDER, PACKAGE_FOLDER
 from generator._internal.git.queries import LastCommits
+from generator._internal.model.receipt import digests_in
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles, sorted_entries
 from generator._internal.records.receipt_store import ReceiptStore, receipt_stat
@@ -21,8 +21,6 @@ SETUP = ("schemas", "site_config", "mkdocs.yml")
 # No page is rendered from these, and they change whenever a reviewer joins or takes a new password.
 _REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
 ENGINE = PACKAGE_FOLDER
-_RECEIPT = b" sha256:"
-_DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,9 +94,9 @@ def village_digest(
         digest.update(hashed.digest())
         if not file.is_private:
             public.append((file.display_path, hashed.hexdigest()))
-        if store is not None and _RECEIPT in content:
-            for sha256 in _DIGEST.findall(content):
-                receipts[sha256.decode()] = stat = receipt_stat(store, sha256.decode())
+        if store is not None:
+            for sha256 in digests_in(content):
+                receipts[sha256] = stat = receipt_stat(store, sha256)
                 digest.update(stat.encode())
     digest.update(repr(listing.findings).encode())
     return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_all_read else "")

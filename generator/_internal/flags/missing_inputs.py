@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
+from generator._internal.bank.bank_ledger import undivided_months
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of, signers_of
 from generator._internal.checks.books.rows import LedgerEntry
@@ -24,6 +25,7 @@ from generator._internal.flags.income.other_payees import PaidToOther
 from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
 from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.flags.payments.cash import CashAboveLimit
 from generator._internal.flags.payments.likeness import total_of
 from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.flags.payments.repeats import PaidAgain
@@ -69,6 +71,8 @@ def missing_inputs(red_flag: RedFlag, books: Books) -> Iterator[str]:
         yield from _without_approver(books)
     if kind in _ON_INVOICES:
         yield from books.once(_without_invoice)
+    if kind is CashAboveLimit and books.once(undivided_months):
+        yield _("账上没有分现金和银行的月份，没有比对")
     if kind is OfficerTenant:
         rents = [e for e in books.incomes if e.category in RENT.categories and not parties_of(books, e).payee]
         yield from _said_of(

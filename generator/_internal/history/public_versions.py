@@ -19,7 +19,7 @@ from generator._internal.model.publication_log import ERASURES, SET_UP, START, L
 from generator._internal.records.find_files import TOWNSHIP
 
 # A record's file is called by its period; a village's own files and its register are no records.
-_RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?:csv|yaml))")
+_RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?i:csv|ya?ml))")
 HEAD_PREFIX, ABSENT = "# ", "-"
 # In a village's part of the log, what begins the line of a record's aspects, that of a file's authors,
 # and that of the SHA-256 of the register or of the village's own file.

@@ -39,6 +39,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.stored_files import stored_file
 
 _LAST_DIGITS = re.compile(r"[0-9]{1,9}$")
 _NAMED_COLUMNS = 8
@@ -68,7 +69,7 @@ class RowDraft:
 
     def path(self, config: CountyConfig) -> Path:
         """Return the table's file."""
-        return config.settings.content / self.village.folder / self.item.name / f"{self.stem}.csv"
+        return stored_file(config.settings.content / self.village.folder / self.item.name, self.stem)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,15 +83,16 @@ class TableSoFar:
     content: bytes | None
     waiting: str = ""
     is_open: bool = True
+    file: str = ""
 
     def rows(self, item: DisclosureItem) -> list[dict[str, str]] | None:
         """Return the rows by column; None for a file that cannot be read."""
-        return rows_in(self.content, item)
+        return rows_in(self.content, item, self.file)
 
 
-def rows_in(content: bytes | None, item: DisclosureItem) -> list[dict[str, str]] | None:
+def rows_in(content: bytes | None, item: DisclosureItem, file: str = "") -> list[dict[str, str]] | None:
     """Return the rows of a table's bytes by column; None if they are no such table."""
-    rows = parse_table_rows(content, item.schema) if content else []
+    rows = parse_table_rows(content, item.schema, file) if content else []
     names = [column.name for column in item.schema.fields]
     return None if rows is None else [dict(zip(names, row, strict=True)) for row in rows]
 
@@ -142,7 +144,7 @@ def import_row(
         text = _("这张表另有一份在等审核。填的已经存着，等那一份审核完或退回，再来交这一条")
         table.findings.append(_error(text))
     if table.state == ImportState.REPLACED:
-        table.update = update_text(item, so_far.published, table.target.content)
+        table.update = update_text(item, so_far.published, table.target.content, so_far.file)
     if table.update and table.entry is not None and table.entry.cells["类型"] == RegisterKind.CORRECTED:
         # The register knows only publications and corrections, and this is neither.
         table.entry = None
@@ -271,9 +273,11 @@ def _of_row(findings: Iterable[CellFinding], line: int) -> Iterator[CellFinding]
             yield replace(found, cell="")
 
 
-def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None) -> str:
+def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None, file: str = "") -> str:
     """Return what villagers are told of an update; "" if the change corrects something that was published."""
-    old, new = (parse_table_rows(content, item.schema) if content else [] for content in (before, after))
+    old, new = (
+        parse_table_rows(content, item.schema, file) if content else [] for content in (before, after)
+    )
     if old is None or new is None:
         return ""
     changes, names = difference(item.schema, old, new), [column.name for column in item.schema.fields]

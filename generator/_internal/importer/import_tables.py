@@ -140,6 +140,19 @@ def import_tables(
         slugs=lambda village, item, period: [
             stored.slug for stored in read_package(village).of_item(item.name) if stored.period == period
         ],
+        is_unclassified=lambda village, item, period: any(
+            stored.period == period
+            and item.schema.name_of("category") in stored.table.silent_columns
+            and stored.table.has_default(item.schema.name_of("category"))
+            for stored in read_package(village).of_item(item.name)
+        ),
+        names_books=lambda village, item: (
+            not all(
+                stored.table.has_default(name)
+                for stored in read_package(village).of_item(item.name)
+                for name in item.schema.rows.accounts or ()
+            )
+        ),
     )
     report = ImportReport()
     parsed: list[tuple[str, ParsedTable]] = []

@@ -77,3 +77,9 @@ def read_receipts(text: str) -> tuple[Receipt, ...]:
 def receipts_text(receipts: Iterable[Receipt]) -> str:
     """Return the cell that names ``receipts``."""
     return _SEPARATOR.join(f"{receipt.caption}{_DIGEST_PREFIX}{receipt.sha256}" for receipt in receipts)
+
+
+def digests_in(content: bytes) -> list[str]:
+    """Return the SHA-256 of each receipt that a file names, whatever its encoding and however broken."""
+    # Without its null bytes, UTF-16 spells these characters as the other encodings do.
+    return [one.decode() for one in re.findall(rb"sha256:([0-9a-f]{64})", content.replace(b"\0", b""))]

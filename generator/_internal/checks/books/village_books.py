@@ -175,8 +175,14 @@ def _entries(resource: Resource, *, moved: bool = False) -> Iterator[LedgerEntry
     if moved not in is_transfer:
         return
     empty = [None] * len(table)
+    # A default says that nobody stated the cell; it is no other entity or category.
+    values = dict(table.values) | {
+        field.name: [None if cell == field.default else cell for cell in table.values[field.name]]
+        for field in table.schema.fields
+        if field.default and field.name in table.unstated
+    }
     days, incomes, expenses, *texts = (
-        table.values.get(name_of(role) or "", empty)
+        values.get(name_of(role) or "", empty)
         for role in ("date", "income", "expense", "entity", "account", "category", "lead")
     )
     texts.append(notes_of(resource.item, table))

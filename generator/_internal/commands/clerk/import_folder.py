@@ -31,6 +31,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
+from generator._internal.records.stored_files import stored_file
 
 _PROGRESS_STEP = 100
 _MAX_NAMES_LISTED = 20
@@ -214,7 +215,7 @@ def _gap_lines(report: ImportReport) -> Iterator[str]:
         period, last = min(known, key=lambda p: p.start), max(p.start for p in known)
         missing = []
         while (period := period.following).start < last:
-            if period not in known and not (folder / f"{period.text}.csv").exists():
+            if period not in known and not stored_file(folder, period.text).exists():
                 missing.append(period)
         if missing:
             yield _("{title}：{periods}").format(title=title, periods=_period_ranges(missing))

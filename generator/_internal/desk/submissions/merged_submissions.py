@@ -96,7 +96,10 @@ def _changes(
         lost = (office for office in contacts_in(theirs.ours) or () if office not in kept)
         yield from (_("{row}没有了").format(row=f"{office.title} {office.phone} ") for office in lost)
         return
-    versions = [None if item.is_document else rows_in(content, item) for content in (base, theirs.ours, ours)]
+    versions = [
+        None if item.is_document else rows_in(content, item, theirs.sheet.path)
+        for content in (base, theirs.ours, ours)
+    ]
     if item.is_private or None in versions or not item.schema.primary_key:
         yield _("内容不同")
         return

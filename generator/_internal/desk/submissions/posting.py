@@ -38,6 +38,7 @@ from generator._internal.desk.submissions.submission_status import find_submissi
 from generator._internal.git.ref_stamp import file_stamp
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
+from generator._internal.records.publications_file import kept_register
 
 _POSTED_FROM, _POSTED_TO, _PLACE = POSTING_COLUMNS
 _ATTEMPT = "次"
@@ -108,7 +109,8 @@ class Postings:
             register = self._record_roots.register_of(location)
             if register not in registers:
                 found.registers[register] = file_stamp(register)
-                registers[register] = register.read_bytes() if register.is_file() else b""
+                content = register.read_bytes() if register.is_file() else b""
+                registers[register] = kept_register(content, self._record_roots.open().catalogue)
             if _with_posting(registers[register], location, {_POSTED_FROM: "x"}) is not None:
                 found.paths.add(path)
         return found
@@ -172,6 +174,7 @@ class Postings:
                 continue
             name = record_root.name(self._record_roots.register_of(location))
             before = files.get(name) or repository.read([f"{tip}:{name}"])[0] or b""
+            before = kept_register(before, self._record_roots.open().catalogue)
             after = _with_posting(before, location, posting.cells(), replaces=bool(again))
             if after is not None and after != before:
                 files[name] = after

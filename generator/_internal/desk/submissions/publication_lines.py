@@ -27,6 +27,7 @@ from generator._internal.records.commitment_file import commitment_text, read_sa
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.publications_file import kept_register
 from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFFIX
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 _SALT_BYTES = 32
@@ -145,7 +146,7 @@ def commitments_of(
     content = record_roots.content_roots()[0]
     for submitted in tables:
         location = submitted.location
-        if not location.item.is_private or location.path.suffix != ".csv" or submitted.sheet.is_nil:
+        if not location.item.is_private or format_of(location.path.name) != "csv" or submitted.sheet.is_nil:
             continue
         reader = TableReader(location.item.schema, hides_values=True)
         table, findings = read_csv(submitted.ours, submitted.sheet.path, reader)

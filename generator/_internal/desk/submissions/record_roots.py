@@ -22,8 +22,9 @@ from generator._internal.privacy.scan.private_folders import require_private_roo
 from generator._internal.records.find_files import ANSWERS, INVOICES, LEDGER, County, walk_county
 from generator._internal.records.party_file import parties_path
 from generator._internal.records.record_path import parse_record_path
+from generator._internal.records.stored_files import format_of
 
-_SUFFIXES = (".csv", ".yaml")
+_FORMATS = ("csv", "yaml")
 _CONFIG_FOLDERS = ("site_config", "schemas")
 
 
@@ -156,7 +157,7 @@ class RecordRoots:
             is_own_file = parsed.has_village and path == self.content_roots()[0] / parsed.village / FILE
             if is_own_file and not is_outside(path, base):
                 return TableLocation(path, base, parsed.village, CONTACTS, STEM)
-            if parsed.item is None or not parsed.has_village or path.suffix not in _SUFFIXES:
+            if parsed.item is None or not parsed.has_village or format_of(path.name) not in _FORMATS:
                 continue
             if path.parent != base / parsed.village / parsed.name or is_outside(path, base):
                 continue

@@ -47,6 +47,7 @@ from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey
+from generator._internal.records.publications_file import kept_register
 from generator._internal.records.source_file import SALT_SUFFIX
 
 
@@ -275,7 +276,9 @@ class Revert:
             display_path = self._record_roots.display_path(repository.repo_root / name)
             if name.endswith("/publications.csv") and now is not None and after is not None:
                 header = after.splitlines(keepends=True)[0]
-                files[name] = without_lines(now, before if before is not None else header, after)
+                catalogue = self._record_roots.open().catalogue
+                versions = (kept_register(one, catalogue) for one in (now, before or header, after))
+                files[name] = without_lines(*versions)
                 if files[name] is None:
                     raise _ChangedSinceError(
                         _("{path} 里这一行后来又改过，不能自动撤回，请改用更正").format(path=display_path)

@@ -14,7 +14,7 @@ from generator._internal.model.publication_log import PURGES
 
 # Checked as well as the content folder. New files elsewhere, such as a clerk's workbook, are ignored.
 _TRACKED = ("site_config", "schemas", "mkdocs.yml", "ci", PURGES, "disclosure-log*")
-_RECORDS = (".csv", ".md", ".yaml", ".json", ".salt", ".txt")
+_RECORDS = (".csv", ".md", ".yaml", ".yml", ".json", ".salt", ".txt")
 
 
 def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
@@ -62,4 +62,4 @@ def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
 
 
 def _is_record(path: Path) -> bool:
-    return path.suffix in _RECORDS and not path.name.startswith((".", "~$"))
+    return path.suffix.lower() in _RECORDS and not path.name.startswith((".", "~$"))

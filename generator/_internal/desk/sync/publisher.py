@@ -256,7 +256,9 @@ class Publisher:
                 return
             span = ("log", "-1", "--format=%H", "--ignore-missing", *tips, "--not", *self._carried)
             root = self._record_roots.root
-            names_one = git_output(root, *span, "--no-textconv", "-G sha256:", "--", "*.csv", "*.yaml")
+            names_one = git_output(
+                root, *span, "--no-textconv", "-G sha256:", "--", ":(icase)*.csv", ":(icase)*.y*ml"
+            )
             if names_one == "" and git_output(root, *span, "--", ERASED_RECEIPTS) == "":
                 self._carried = tips
                 return

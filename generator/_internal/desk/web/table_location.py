@@ -21,6 +21,7 @@ from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import suffix_of
 from generator._internal.records.record_path import numbered_subject, parse_record_path
+from generator._internal.records.stored_files import format_of, stored_file, stored_files
 
 _MAX_PER_DAY = 99
 
@@ -71,7 +72,7 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
     village = next(
         (village for village in snapshot.county.villages if village.folder == parsed.village), None
     )
-    if village is None or parsed.item is None or not display_path.endswith(f".{suffix_of(parsed.item)}"):
+    if village is None or parsed.item is None or format_of(display_path) != suffix_of(parsed.item):
         return None
     content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
     if display_path.rpartition("/")[0] not in [
@@ -142,7 +143,7 @@ def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
     village = snapshot.county.village_named(hints.village)
     folder = village.folder if village is not None else hints.village
     file_stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
-    return snapshot.config.settings.content / folder / hints.item / f"{file_stem}.yaml"
+    return stored_file(snapshot.config.settings.content / folder / hints.item, file_stem, "yaml")
 
 
 def _is_by_year(item: DisclosureItem) -> bool:
@@ -158,7 +159,7 @@ def published_documents(
         return []
     folder = snapshot.config.settings.content / found_village.folder / item.name
     found = []
-    for path in sorted(folder.glob("*.yaml"), reverse=True):
+    for path in reversed(stored_files(folder, "yaml")):
         try:
             period, _slug = read_stem(path.stem)
         except ValueError:

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from generator._internal.bank.bank_change import bank_folder
 from generator._internal.bank.bank_files import statement_name
-from generator._internal.bank.bank_ledger import bank_ledger
+from generator._internal.bank.bank_ledger import bank_ledger, bank_months
 from generator._internal.bank.contradictions import CHARGES, contradiction, is_shown
 from generator._internal.bank.lines import Line, Statement, days_apart, months_of
 from generator._internal.bank.pair_lines import FAR_DAYS, grouped, nearest_equal
@@ -82,7 +82,7 @@ def unseen_after(books: Books, results: Sequence[Reconciliation]) -> Iterator[tu
     lacking = {account for one in results for account in one.lacking}
     own = {(x.account, x.month): x for one in results for x in one.statements if x.account in lacking}
     for (account, month), statement in own.items():
-        later = sorted(one for one in books.months if one > month)
+        later = sorted(one for one in bank_months(books) if one > month)
         until = next((at for at, one in enumerate(later) if (account, one) in own), len(later))
         if statement.closing and until:
             yield statement, later[:until]
@@ -220,6 +220,6 @@ def statement_row(books: Books, statement: Statement, line: Line | None = None) 
 
 def said_of_next_month(books: Books, result: Reconciliation) -> str:
     """Return what the next month's ledger says of a line of the bank that no row resembles."""
-    if result.month.following not in books.months:
+    if result.month.following not in bank_months(books):
         return _("下个月的账还没有公开，或有错暂不公开。")
     return _("下个月的账上也没有对得上的。")

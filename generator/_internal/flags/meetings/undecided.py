@@ -299,7 +299,7 @@ class _Decisions:
             take_readings(books)
             text, stated = entry.summary, sum_of.get(entry)
             is_running = entry.amount <= 2 * usual.get(subject_of(text), 0) and _RUNNING.search(text)
-            is_pay = _WAGES.search(text) and (entry.category in PAY or "工资" in text)
+            is_pay = _WAGES.search(text) and (entry.category in ("", *PAY) or "工资" in text)
             is_in_pay_table = entry.category in PAY and any(
                 one.period.start <= entry.day <= one.period.end for one in books.resources("cadre_pay")
             )
@@ -344,7 +344,7 @@ class _Decisions:
                     or is_pay
                     or is_handed_on
                     or entry in books.once(handed_on)
-                    or (entry.category == "水电费" and _UTILITY.search(text))
+                    or (entry.category in ("", "水电费") and _UTILITY.search(text))
                 ):
                     decision = Decision(DecisionState.LIKELY)
                 elif books.has_only_ledger:

@@ -438,17 +438,20 @@ def _resembles(books: Books, first: LedgerEntry, second: LedgerEntry, odd_days: 
         return False
     if _differ_in(_POST, first, second) or (amount % 100 == 0 and _differ_in(_SHARE_OF_JOB, first, second)):
         return False
-    is_by_rate = first.category in _BY_RATE and second.category in _BY_RATE
+    is_by_rate = {first.category, second.category} <= {"", *_BY_RATE}
     if is_by_rate and amount <= _MOST_PER_CASE and (amount % 100 == 0 or overlap(ours, theirs) < 0.7):
         return False
-    if first.category in PAY and sum(row.number("发放金额") == amount for row in books.rows("cadre_pay")) > 1:
+    if (
+        first.category in ("", *PAY)
+        and sum(row.number("发放金额") == amount for row in books.rows("cadre_pay")) > 1
+    ):
         return False
     shared, shorter = shared_characters(_LABOUR.sub("", ours), _LABOUR.sub("", theirs))
     is_round = amount % 100 == 0 and amount < 5000
     signs = (
         min(shared, 3),
         shared > 0 and 2 * shared >= shorter,
-        first.category == second.category and not is_by_rate,
+        first.category == second.category != "" and not is_by_rate,
         # The less round an amount, the less likely it is met twice by chance.
         3 if amount % 1 and amount == earlier else 1 if earlier % 10 else -is_round,
         amount >= 5000 and amount % 1000 != 0,

@@ -323,7 +323,7 @@ class SplitSpending(RedFlag):
             is_same = True
         elif is_same is None:
             is_close = min(first.amount, second.amount) >= self.large_expense * _JUST_UNDER
-            is_soon = (second.day - first.day).days <= _SOON and first.category == second.category
+            is_soon = (second.day - first.day).days <= _SOON and first.category == second.category != ""
             is_same = shared > 0 and (
                 shared >= 2
                 or (

@@ -298,7 +298,7 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     allowed = column.constraints["enum"]
     words = normalise_label(text)
     for spelling in (text, words, options.spellings.get((column.name, words), "")):
-        if spelling in allowed:
+        if spelling in allowed or (spelling and spelling == column.default):
             return str(spelling)
     alike = [word for word in allowed if normalise_label(word) == words]
     if len(alike) == 1:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from generator._internal.git.run_git import git_lines, git_output, outside_git, run_git
 
-_LINE = "*.csv diff=cunwu"
+_LINES = ("*.csv diff=cunwu", "*.CSV diff=cunwu")
 _COMMAND, _TEXTCONV = "diff.cunwu.command", "diff.cunwu.textconv"
 
 
@@ -22,12 +22,13 @@ def install_driver(folder: Path, command: str, textconv: str) -> bool:
     is_set = all(
         git_output(folder, "config", "--local", "--get", key) == value for key, value in wanted.items()
     )
-    if is_set and _LINE in lines:
+    missing = [line for line in _LINES if line not in lines]
+    if is_set and not missing:
         return False
     for key, value in wanted.items():
         run_git(folder, "config", "--local", key, value)
-    if _LINE not in lines:
-        _write(attributes, [*lines, _LINE])
+    if missing:
+        _write(attributes, [*lines, *missing])
     return True
 
 
@@ -38,9 +39,10 @@ def remove_driver(folder: Path) -> bool:
     was_set = bool(git_lines(folder, "config", "--local", "--get-regexp", r"^diff\.cunwu\."))
     if was_set:
         run_git(folder, "config", "--local", "--remove-section", "diff.cunwu")
-    if _LINE in lines:
-        _write(attributes, [line for line in lines if line != _LINE])
-    return was_set or _LINE in lines
+    others = [line for line in lines if line not in _LINES]
+    if others != lines:
+        _write(attributes, others)
+    return was_set or others != lines
 
 
 def _attributes(folder: Path) -> Path:

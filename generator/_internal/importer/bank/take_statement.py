@@ -21,7 +21,7 @@ from generator._internal.bank.bank_files import (
     statement_name,
     stored_words,
 )
-from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger
+from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger, undivided_months
 from generator._internal.bank.lines import (
     BankAccount,
     BankError,
@@ -77,6 +77,11 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
         raise BankError(
             _("{month}的账还没有公开，或有错暂不公开，公开以后再交对账单").format(month=month.title)
         )
+    if month := min(undivided_months(books).intersection(proved.months), default=None):
+        problem = _(
+            "{month}的账没有分现金和银行，对不了账。请在账里加一列「账户」，每行写现金或银行，再交对账单"
+        )
+        raise BankError(problem.format(month=month.title))
     account = _account(books, files, export, proved, file)
     if Override.WHOLE not in file.overrides:
         _require_no_day_within(export, proved)

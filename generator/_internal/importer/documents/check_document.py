@@ -36,6 +36,7 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.stored_files import stored_file
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +92,7 @@ def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> Docum
 
 
 def _path(table: ParsedTable, config: CountyConfig) -> Path:
-    return config.settings.content / table.village.folder / table.item.name / f"{table.stem}.yaml"
+    return stored_file(config.settings.content / table.village.folder / table.item.name, table.stem, "yaml")
 
 
 def _line_findings(

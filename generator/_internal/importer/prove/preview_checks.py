@@ -34,6 +34,7 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.table_reader import TableReader
+from generator._internal.records.unnamed_books import with_books
 
 _NO_SALT = "0" * 64
 # Errors only in a draft, where one word fixes them; published tables are not held back for them.
@@ -107,7 +108,7 @@ def check_drafts(
     resources = sorted(
         [*untouched, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
     )
-    with_drafts = replace(package, resources=tuple(resources))
+    with_drafts = replace(package, resources=tuple(with_books(resources)))
     checked = {r.path: r for r in check_village(with_drafts, config, as_of).package.resources}
     found = []
     for draft, target in drafts:
@@ -152,7 +153,9 @@ def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable
     for table in tables:
         resources[table.display_path] = _staged_resource(village, table, resources.get(table.display_path))
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
-    return replace(package, resources=tuple(ordered), publications=(*package.publications, *lines))
+    return replace(
+        package, resources=tuple(with_books(ordered)), publications=(*package.publications, *lines)
+    )
 
 
 def _staged_resource(village: Village, staged: StagedTable, old: Resource | None) -> Resource:
@@ -188,6 +191,9 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
     width = len(draft.item.schema.fields)
     columns = list(zip(*draft.rows, strict=True)) if draft.rows else [()] * width
     table, findings = reader.read(columns, lines, target.display_path)
+    # Judge the table as it will be read: what its file leaves to the defaults is unstated.
+    if any(table.has_default(field.name) for field in table.schema.fields):
+        table = replace(table, unstated=read_csv(target.content, target.display_path, reader)[0].unstated)
     return Resource(
         village=draft.village,
         item=draft.item,

@@ -51,6 +51,7 @@ from generator._internal.records.receipt_store import (
     stored_of,
 )
 from generator._internal.records.source_file import read_bytes
+from generator._internal.records.stored_files import stored_file
 
 __all__ = [
     "FILE_LIMIT",
@@ -119,7 +120,9 @@ def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
     """Return the file that names the receipts of ``location``."""
     folder = config.settings.content / location.village.folder
     return (
-        folder / location.item.name / f"{location.stem}.csv" if location.key else folder / "publications.csv"
+        stored_file(folder / location.item.name, location.stem)
+        if location.key
+        else folder / "publications.csv"
     )
 
 
@@ -239,7 +242,7 @@ def _find_cell(
         if isinstance(read, Finding):
             return replace(outcome, findings=(read,)), None
         outcome = replace(outcome, before=read, content=read)
-    rows = read_rows(outcome.before, schema)
+    rows = read_rows(outcome.before, schema, display_path)
     if rows is None:
         return refused("attach-broken-table")
     if not location.key:

@@ -18,6 +18,7 @@ from generator._internal.importer.receipts.receipt_changes import key_of, moved_
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import path_of
+from generator._internal.importer.write.stored_rows import stored_rows
 from generator._internal.importer.write.table_csv import Row, parse_table_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
@@ -40,7 +41,7 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     if not columns or path is None or not path.is_file():
         return draft, []
     content = path.read_bytes()
-    rows = parse_table_rows(content, schema)
+    rows = stored_rows(content, config.display_path(path), draft.village, config)
     if rows is None:
         found = [_finding(draft, config, "sheet-receipts-unread")] if _DIGEST_PREFIX in content else []
         return draft, found
@@ -77,7 +78,7 @@ def unmoved_receipt_findings(draft: ParsedTable, config: CountyConfig) -> Iterat
         return
     assert column is not None
     names = [field.name for field in schema.fields]
-    old = dict(_filled_rows(parse_table_rows(path.read_bytes(), schema) or (), schema, [column]))
+    old = dict(_filled_rows(parse_table_rows(path.read_bytes(), schema, path.name) or (), schema, [column]))
     for record in draft.records:
         before = dict(zip(names, old.get(key_of(schema, record.cells), ()), strict=False))
         if before and before[column] == record.cells.get(column):

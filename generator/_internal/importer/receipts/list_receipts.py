@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from generator._internal.checks.receipt_checks import receipts_in, receipts_of
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.model.receipt import Receipt, Stored
+from generator._internal.model.receipt import Receipt, Stored, digests_in
 from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
-
-_DIGEST = re.compile(rb" sha256:([0-9a-f]{64})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,4 +64,4 @@ def _digests(village: Village, config: CountyConfig) -> Iterator[str]:
     listing = list_files(village, config)
     for file in (*listing.files, *([listing.publications] if listing.publications else [])):
         with open(file.path, "rb") as content:  # noqa: PTH123 (tens of thousands of files)
-            yield from (digest.decode() for digest in _DIGEST.findall(content.read()))
+            yield from digests_in(content.read())

@@ -93,7 +93,7 @@ def payments_in(
     names, payments, keys = [field.name for field in schema.fields], [], []
     roles = ("date", "lead", "expense", ROLE, "entity", "category")
     entries, places = list[tuple[Decimal, str, str, str, date | None]](), []
-    for row in parse_table_rows(content, schema) or ():
+    for row in parse_table_rows(content, schema, f"{stem}.csv") or ():
         cells = dict(zip(names, row, strict=True))
         written, summary, paid, receipts, entity, category = (
             cells.get(schema.name_of(role) or "", "") for role in roles

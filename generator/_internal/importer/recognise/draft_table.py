@@ -204,14 +204,17 @@ def draft_table(
     name_rows_by_totals(list_rows, table_rows, item, setting)
     closings = closings_for(table_rows.records)
     earlier: Sequence[Mapping[str, str]] = ()
+    is_unclassified = False
     if village is not None and (period := time.period or first_period(table_rows.records, item)):
         earlier = sheet.context.earlier(village, item, period)
+        is_unclassified = sheet.context.is_unclassified(village, item, period)
     heading = table.heading.row + table.heading.depth - 1
     opening = table_rows.opening
-    sources = CategorySources(filled, table, sheet.context.answers(village, item.name))
+    sources = CategorySources(filled, table, sheet.context.answers(village, item.name), is_unclassified)
     defaults = sheet.context.usual(village, item.name)
+    names_books = village is None or sheet.context.names_books(village, item)
     surroundings = Surroundings(
-        nearby_texts, closings, opening, earlier, sources, defaults, confirmed.constants
+        nearby_texts, closings, opening, earlier, sources, defaults, confirmed.constants, names_books
     )
     fill_gaps(table_rows, plan, item, surroundings, options.spellings, heading, reporter)
     list_rows = replace(list_rows, records=table_rows.records)

@@ -32,7 +32,8 @@ class ImportContext:
     returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
     the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
     returns the row numbers of a table, named by its stem, that other records point to, and ``slugs`` those
-    of the stored files of a period.
+    of the stored files of a period. ``names_books`` tells whether a village's ledgers name entity or account,
+    ``is_unclassified`` whether a period is on record without categories.
     """
 
     directory: CountyIndex
@@ -50,6 +51,10 @@ class ImportContext:
     rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
     referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda _village, _item, _stem: ()
     slugs: Callable[[Village, DisclosureItem, Period], Collection[str]] = lambda _village, _item, _period: ()
+    names_books: Callable[[Village, DisclosureItem], bool] = lambda _village, _item: True
+    is_unclassified: Callable[[Village, DisclosureItem, Period], bool] = lambda _village, _item, _period: (
+        False
+    )
 
 
 @dataclass(frozen=True, slots=True)

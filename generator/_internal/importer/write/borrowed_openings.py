@@ -11,6 +11,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
+from generator._internal.records.stored_files import stored_file
 
 WAITING = "sheet-period-skipped"
 
@@ -50,6 +51,6 @@ def _comes_next(table: ImportedTable, earlier: Period) -> bool:
     """Return whether the county has no ledger between the period ``earlier`` and that of ``table``."""
     period = table.draft.period
     while (period := period_before(period)).start > earlier.start:
-        if table.target.path.with_name(f"{period.text}.csv").exists():
+        if stored_file(table.target.path.parent, period.text).exists():
             return False
     return True

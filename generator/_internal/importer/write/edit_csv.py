@@ -44,10 +44,10 @@ class EditableCsv:
         return found[0] if len(found) == 1 else None
 
 
-def read_rows(content: bytes, schema: TableSchema) -> EditableCsv | None:
+def read_rows(content: bytes, schema: TableSchema, file: str = "") -> EditableCsv | None:
     """Return the table in ``content``, in its canonical form; None if it is no table of ``schema``."""
     try:
-        text = canonical_csv(content, schema).decode("utf-8")
+        text = canonical_csv(content, schema, file).decode("utf-8")
         found = list(csv.reader(io.StringIO(text.removeprefix(_BOM), newline=""), strict=True))
     except (UnicodeDecodeError, csv.Error):
         return None

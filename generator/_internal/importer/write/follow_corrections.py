@@ -31,6 +31,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
+from generator._internal.records.stored_files import stored_file
 from generator._internal.records.table_reader import TableReader
 
 
@@ -185,9 +186,10 @@ def _follow_up_table(
         parts=tuple(sheet for table in causes for sheet in table.sheets),
     )
     old, new = (
-        parse_table_rows(text or b"", item.schema) or [] for text in (resource.committed, carried.content)
+        parse_table_rows(text or b"", item.schema, resource.path) or []
+        for text in (resource.committed, carried.content)
     )
-    path = config.settings.content / resource.village.folder / item.name / f"{draft.stem}.csv"
+    path = stored_file(config.settings.content / resource.village.folder / item.name, draft.stem)
     target = TargetFile(
         path, resource.path, carried.content, ImportState.DIFFERENT, difference(item.schema, old, new, item)
     )

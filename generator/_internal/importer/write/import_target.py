@@ -8,6 +8,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.stored_rows import stored_rows, without_unsaid
 from generator._internal.importer.write.table_csv import (
     NO_DIFFERENCE,
     RowsDiff,
@@ -16,6 +17,8 @@ from generator._internal.importer.write.table_csv import (
     header_of,
     parse_table_rows,
 )
+from generator._internal.records.csv_file import canonical_csv
+from generator._internal.records.stored_files import stored_file
 
 
 class ImportState(StrEnum):
@@ -45,7 +48,7 @@ def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
     """Return the file of ``draft``; None for a list of persons in a county without a private folder."""
     settings = config.settings
     base = settings.private_content if draft.item.is_private else settings.content
-    return None if base is None else base / draft.village.folder / draft.item.name / f"{draft.stem}.csv"
+    return None if base is None else stored_file(base / draft.village.folder / draft.item.name, draft.stem)
 
 
 def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
@@ -54,12 +57,14 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if path is None:
         return None
     existing = path.read_bytes() if path.is_file() else None
-    header = {name for positions in draft.columns for name in positions} | set(header_of(existing or b""))
-    content = csv_content(draft.item.schema, draft.rows, header)
-    display_path = config.display_path(path)
+    schema, display_path = draft.item.schema, config.display_path(path)
+    canonical = canonical_csv(existing, schema, display_path) if existing else b""
+    header = {name for positions in draft.columns for name in positions} | set(header_of(canonical))
+    written = parse_table_rows(canonical, schema, display_path) if existing else None
+    before = written and stored_rows(canonical, display_path, draft.village, config)
+    content = csv_content(schema, without_unsaid(draft.rows, schema, written or (), before or ()), header)
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
-    before = parse_table_rows(existing, draft.item.schema)
     changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
     if before is not None and not changes:
         return TargetFile(path, display_path, content, ImportState.SAME)

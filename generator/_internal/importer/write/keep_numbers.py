@@ -13,7 +13,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import path_of
 from generator._internal.importer.write.keep_parties import names_beside
 from generator._internal.importer.write.paired_rows import paired_rows
-from generator._internal.importer.write.table_csv import parse_table_rows
+from generator._internal.importer.write.stored_rows import stored_rows
 from generator._internal.model.item import DisclosureItem, Field
 
 _LONGEST_NUMBER = 6
@@ -35,10 +35,10 @@ def with_kept_numbers(
     """
     schema, path = draft.item.schema, path_of(draft, config)
     content = path.read_bytes() if path is not None and path.is_file() else reverted
-    if len(schema.primary_key) != 1 or not content:
+    if len(schema.primary_key) != 1 or path is None or not content:
         return draft
     key = schema.field_named(schema.primary_key[0])
-    before, after = parse_table_rows(content, schema) or [], draft.rows
+    before, after = stored_rows(content, config.display_path(path), draft.village, config) or [], draft.rows
     index = schema.fields.index(key)
     old, new = ([row[index] for row in rows] for rows in (before, after))
     if not _are_numbers(old) or not _are_numbers(new) or not _is_row_counter(draft.item, key, new):

@@ -48,7 +48,8 @@ def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Nam
     if not columns or path is None or not path.is_file():
         return {}, {}
     lines = read_party_lines(path.read_bytes(), draft.period.start.year) or ()
-    old = fit_lines(lines, entry_keys(read_csv(stored, "", TableReader(draft.item.schema))[0]))[0]
+    table = read_csv(stored, f"{draft.stem}.csv", TableReader(draft.item.schema))[0]
+    old = fit_lines(lines, entry_keys(table))[0]
     places = range(len(NOBODY))
     return (
         {index: _within(one, columns) for index, one in old.items()},

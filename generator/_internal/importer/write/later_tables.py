@@ -21,6 +21,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Package, Publication, Resource
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
+from generator._internal.records.unnamed_books import with_books
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,7 +163,7 @@ def _with_changes(package: Package, changes: Iterable[StagedTable]) -> Package:
                 committed=change.content,
             )
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
-    return replace(package, resources=tuple(ordered))
+    return replace(package, resources=tuple(with_books(ordered)))
 
 
 def _errors(package: Package, config: CountyConfig, as_of: date) -> Mapping[str, tuple[Resource, Finding]]:

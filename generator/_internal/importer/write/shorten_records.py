@@ -32,7 +32,13 @@ def shorten_county(config: CountyConfig) -> Iterator[tuple[str, bytes]]:
         cells = redundant_cells(package)
         for resource in package.resources:
             before = resource.committed
-            if before is not None and not resource.is_held_back and cells.get(resource.path):
+            # A file that is as its clerk saved it would lose its title and totals.
+            if (
+                before
+                and resource.table.written is None
+                and not resource.is_held_back
+                and cells.get(resource.path)
+            ):
                 after = shorten_table(before, resource.item.schema, cells[resource.path])
                 if after != before:
                     yield resource.path, after

@@ -25,7 +25,9 @@ def without_stray_rows(resource: Resource) -> bytes | None:
     table = resource.table
     totals, breakdowns = _labels(resource, "total-stray"), _labels(resource, "of-which-stray")
     labels = totals | breakdowns
-    rows = read_rows(resource.committed, table.schema) if labels and resource.committed else None
+    rows = (
+        read_rows(resource.committed, table.schema, resource.path) if labels and resource.committed else None
+    )
     if rows is None or resource.item.has_check(RunningBalance):
         return None
     # Rows are found by their index, so the reader must have left out none above them.

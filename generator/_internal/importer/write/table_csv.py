@@ -12,8 +12,8 @@ from generator._internal.diff.manual_changes import MONEY_ROLES, find_manual_cha
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.importer.write.edit_csv import read_rows
 from generator._internal.model.item import DisclosureItem, TableSchema
-from generator._internal.records.csv_file import canonical_csv
 
 Row = tuple[str, ...]
 
@@ -54,22 +54,16 @@ def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str]
     return format_csv([[schema.fields[index].name for index in indexes], *body]).encode()
 
 
-def parse_table_rows(content: bytes, schema: TableSchema) -> list[Row] | None:
+def parse_table_rows(content: bytes, schema: TableSchema, file: str = "") -> list[Row] | None:
     """Return the rows that a table's bytes hold, or None when it is no readable table of ``schema``.
 
     A row has a cell for each column of the schema, an empty one for those that the table does not have.
+    The name of the ``file`` gives the year to dates that lack it.
     """
-    content = canonical_csv(content, schema)
-    try:
-        found = [tuple(row) for row in csv.reader(io.StringIO(content.decode("utf-8-sig"), newline=""))]
-    except (UnicodeDecodeError, csv.Error):
+    table = read_rows(content, schema, file)
+    if table is None:
         return None
-    header = found[0] if found else ()
-    if not header or header != tuple(column.name for column in schema.columns_of(header)):
-        return None
-    rows = [row for row in found[1:] if row]
-    if any(len(row) != len(header) for row in rows):
-        return None
+    header, rows = table.header, list(table.rows)
     if len(header) == len(schema.fields):
         return rows
     indexes = [header.index(column.name) if column.name in header else None for column in schema.fields]

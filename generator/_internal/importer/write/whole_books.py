@@ -7,7 +7,7 @@ column. A *draft* is a parsed table that is not written yet.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal, InvalidOperation
 from pathlib import Path
 
@@ -17,9 +17,10 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.last_balances import Series, series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState
-from generator._internal.importer.write.table_csv import parse_table_rows
+from generator._internal.importer.write.stored_rows import stored_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.stored_files import stored_files
 
 Cells = Mapping[str, str]
 
@@ -72,12 +73,12 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     if not _is_cash_book(draft.item):
         return None
     if table.target.state == ImportState.NEW:
-        for other in sorted(path.parent.glob("*.csv")):
+        for other in stored_files(path.parent):
             is_of_period = other.stem.partition("--")[0] == draft.period.text
-            if is_of_period and _shared_accounts(draft, rows := _read_stored_rows(other, draft.item)):
+            if is_of_period and _shared_accounts(draft, rows := _read_stored_rows(other, draft, config)):
                 return _twice(table, rows, config.display_path(other))
     elif table.target.state == ImportState.DIFFERENT and (
-        lost := _lost(draft, _read_stored_rows(path, draft.item))
+        lost := _lost(draft, _read_stored_rows(path, draft, config))
     ):
         part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
@@ -88,6 +89,10 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
 def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Transaction]:
     """Return the stored entries of an account, a side or a stretch of days that ``draft`` does not cover."""
     old, new = _movements(draft.item, stored), _movements(draft.item, _cells(draft))
+    unnamed = tuple(draft.item.schema.field_named(name).default for name in series_columns(draft.item))
+    if {move.series for move in old} == {unnamed}:
+        # A sheet that names the books at last has moved no entry.
+        new = [replace(move, series=unnamed) for move in new]
     kept = _matching_old_entries(old, new)
     gone = [move for move in old if move not in kept]
     accounts = _accounts(draft.item, _cells(draft))
@@ -137,9 +142,9 @@ def _cells(draft: ParsedTable) -> list[Cells]:
     return [record.cells for record in draft.records]
 
 
-def _read_stored_rows(path: Path, item: DisclosureItem) -> list[Cells]:
-    names = [column.name for column in item.schema.fields]
-    rows = parse_table_rows(path.read_bytes(), item.schema) if path.is_file() else None
+def _read_stored_rows(path: Path, draft: ParsedTable, config: CountyConfig) -> list[Cells]:
+    names, file = [column.name for column in draft.item.schema.fields], config.display_path(path)
+    rows = stored_rows(path.read_bytes(), file, draft.village, config) if path.is_file() else None
     return [dict(zip(names, row, strict=True)) for row in rows or ()]
 
 

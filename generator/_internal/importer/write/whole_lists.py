@@ -46,7 +46,7 @@ def lost_rows(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> F
     draft, item = table.draft, table.draft.item
     if table.target.state != ImportState.DIFFERENT or item.layout == "ledger":
         return None
-    old = rows_by_name(table.target.path.read_bytes(), item.schema)
+    old = rows_by_name(table.target.path.read_bytes(), item.schema, table.target.display_path)
     count, part = missing_rows(item.schema, old, [record.cells for record in draft.records])
     # A list need not name its groups, so any two persons may be one.
     if not part and (count < 2 or (2 * count <= len(old) and not item.schema.name_of("person"))):
@@ -58,10 +58,10 @@ def lost_rows(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> F
     return Finding.of(ROWS_LOST, Place(table.file), **facts)
 
 
-def rows_by_name(content: bytes, schema: TableSchema) -> list[dict[str, str]]:
+def rows_by_name(content: bytes, schema: TableSchema, file: str = "") -> list[dict[str, str]]:
     """Return the rows of a stored table, each by column; none if it cannot be read."""
     names = [field.name for field in schema.fields]
-    return [dict(zip(names, row, strict=True)) for row in parse_table_rows(content, schema) or ()]
+    return [dict(zip(names, row, strict=True)) for row in parse_table_rows(content, schema, file) or ()]
 
 
 def missing_rows(

@@ -148,7 +148,7 @@ def _is_behind(store: Path, work: Path, served: str) -> bool:
     note = work / ".git/cunwu-looked"
     last_examined = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
     has_new_config = differs(served, *SET_UP_PATHS) and differs(last_examined, *SET_UP_PATHS)
-    return has_new_config or differs(served, "*.csv", "content", ":(exclude,glob)**/.*")
+    return has_new_config or differs(served, ":(icase)*.csv", "content", ":(exclude,glob)**/.*")
 
 
 def holidays_reading(config: CountyConfig, today: date) -> HealthReading:

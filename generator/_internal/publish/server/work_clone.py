@@ -118,7 +118,7 @@ class WorkClone:
     def names_new_receipts(self, since: str) -> bool:
         """Return whether a row with a receipt has changed after the commit ``since``."""
         search = ("--name-only", "--no-textconv", "-G", " sha256:")
-        return bool(run_git(self.root, "diff", *search, since, "HEAD", "--", "*.csv"))
+        return bool(run_git(self.root, "diff", *search, since, "HEAD", "--", ":(icase)*.csv"))
 
     def note(self, name: str) -> str:
         """Return what an earlier publication noted under ``name``, or ""."""

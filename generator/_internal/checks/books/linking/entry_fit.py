@@ -61,7 +61,7 @@ def is_of_kind(kind: kinds.Kind, entry: LedgerEntry) -> bool:
 def is_filed_as(kind: kinds.Kind, entry: LedgerEntry) -> bool:
     """Return whether an entry has a category of ``kind``, or its words and no category of another."""
     is_taken = kind.categories or entry.category in (*kinds.RENT.categories, *kinds.GIFT.categories)
-    is_free = entry.category.startswith("其他") or not is_taken
+    is_free = entry.category.startswith("其他") or not entry.category or not is_taken
     return entry.category in kind.categories or (is_free and kind.words.search(entry.summary) is not None)
 
 

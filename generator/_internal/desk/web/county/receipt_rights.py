@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.model.receipt import digests_in
+from generator._internal.records.stored_files import stored_files
 
 
 def may_see_receipt(context: AppContext, sha256: str, likely: str = "") -> bool:
@@ -18,7 +20,7 @@ def may_see_receipt(context: AppContext, sha256: str, likely: str = "") -> bool:
         return True
     if any(change.receipt.sha256 == sha256 for upload in context.drafts() for change in upload.receipts):
         return True
-    return any(sha256.encode() in content for content in _readable_tables(context, likely))
+    return any(sha256 in digests_in(content) for content in _readable_tables(context, likely))
 
 
 def _readable_tables(context: AppContext, likely: str) -> Iterator[bytes]:
@@ -28,7 +30,7 @@ def _readable_tables(context: AppContext, likely: str) -> Iterator[bytes]:
     snapshot = context.snapshot()
     for village in sorted(snapshot.county.villages, key=lambda one: one.slug != likely):
         folder = snapshot.config.settings.content / village.folder
-        yield from (path.read_bytes() for path in sorted(folder.glob("*/*.csv"), reverse=True))
+        yield from (path.read_bytes() for path in reversed(stored_files(folder, pattern="*/*.*")))
     # A draft taken up from a reverted submission names receipts that no table has any more.
     for upload in context.drafts():
         if upload.is_taken_up:

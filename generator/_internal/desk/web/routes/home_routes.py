@@ -29,8 +29,10 @@ from generator._internal.importer.documents.identify_document import statement_s
 from generator._internal.importer.excel_output.document_template import document_template_bytes
 from generator._internal.importer.excel_output.workbook_template import template_bytes
 from generator._internal.importer.read.open_file import holds_anything
+from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
+from generator._internal.records.stored_files import stored_files
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.guide_page import guide_url
 
@@ -121,16 +123,17 @@ def correct() -> AnyResponse:
     snapshot = context.snapshot()
     settings, hints = snapshot.config.settings, parse_table_hints(request.form, snapshot)
     village = snapshot.county.village_named(hints.village)
-    name = f"{text_field(request.form, 'stem', 60)}.csv"
+    stem = text_field(request.form, "stem", 60)
     roots = filter(None, (settings.content, settings.private_content))
     folders = [root / village.folder / hints.item for root in roots] if village and hints.item else []
     # The name is looked up among the folders' files, and never becomes a path.
-    path = next((path for folder in folders for path in folder.glob("*.csv") if path.name == name), None)
+    path = next((path for folder in folders for path in stored_files(folder) if path.stem == stem), None)
     location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None
     if path is None or location is None:
         raise BadFormError(_("这张表不在这里了，名单到期就会删去。请把改好的表放进首页。"))
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = context.begin_upload([(f"{location.title}.csv", path.read_bytes())], hints, is_taken_up=True)
+    content = as_sheet(path.read_bytes(), location.display_path, location.village, snapshot.config)
+    upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
     return redirect(url_for("sheet.show", key=upload.key))
 
 

@@ -41,10 +41,12 @@ from generator._internal.importer.receipts.attach_receipts import (
 )
 from generator._internal.importer.receipts.read_invoices import with_invoices
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, key_of, origin_of
+from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import IN_PICTURE
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
 from generator._internal.records.receipt_store import look_up, store_of
+from generator._internal.records.stored_files import stored_file
 
 receipts = Blueprint("receipts", __name__)
 # The most files that one form attaches to a row.
@@ -309,10 +311,9 @@ def begin() -> AnyResponse:
     location = next((entry.location for entry in tables if entry.location.display_path == wanted), None)
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
-    settings = context.snapshot().config.settings
-    content = (
-        settings.content / location.village.folder / location.item.name / f"{location.stem}.csv"
-    ).read_bytes()
+    config = context.snapshot().config
+    path = stored_file(config.settings.content / location.village.folder / location.item.name, location.stem)
+    content = as_sheet(path.read_bytes(), location.display_path, location.village, config)
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
     upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
     return redirect(url_for("receipts.show", key=upload.key))

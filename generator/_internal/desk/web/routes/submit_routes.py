@@ -58,6 +58,7 @@ from generator._internal.desk.web.views.submission_view import (
 from generator._internal.desk.web.views.upload_view import recognised_tables
 from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.write.import_target import ImportState
+from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.party_file import read_party_lines, with_party_columns
@@ -321,11 +322,11 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
         if location.item.is_document:
             upload = context.begin_upload((), hints, fields_of(location.item, content))
             return context.uploads.save(replace(upload, form=form))
-        sheet = content
+        sheet = as_sheet(content, display_path, location.village, snapshot.config)
         if named := parties.get(display_path):
-            table = read_csv(content, "", TableReader(location.item.schema))[0]
+            table = read_csv(sheet, display_path, TableReader(location.item.schema))[0]
             lines = read_party_lines(named.ours, location.period.start.year) or ()
-            sheet = with_party_columns(content, table, lines)
+            sheet = with_party_columns(sheet, table, lines)
         files.append((f"{location.title}.csv", sheet))
         sheets[f"{location.title}.csv", location.title] = hints
     if not files:

@@ -24,6 +24,7 @@ from generator._internal.importer.import_row import RowDraft, TableSoFar
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
+from generator._internal.records.stored_files import stored_files
 
 # The fields of a stored draft that hold its ``key``, ``shown`` and ``former_number``.
 _KEY, _SHOWN, _NUMBER = "#row", "#shown", "#number"
@@ -82,21 +83,23 @@ class TablesSoFar:
             versions = {name: content for name, _now, content in self._office.tables_of(submission.name)}
             # A spreadsheet comes with its own proofs and other tables, which a form must not take over.
             is_open = len(submission.paths) == 1 and is_typed(self._office, submission)
-            return TableSoFar(published, versions.get(display_path, published), submission.name, is_open)
-        return TableSoFar(published, published)
+            return TableSoFar(
+                published, versions.get(display_path, published), submission.name, is_open, path.name
+            )
+        return TableSoFar(published, published, file=path.name)
 
     def newest(self, village: Village, item: DisclosureItem) -> list[RowDraft]:
         """Return an empty draft for each table of an item's last periods, newest first."""
         folder = self._config.settings.content / village.folder / item.name
         prefix = f"{self._config.display_path(folder)}/"
-        names = {path.name for path in folder.glob("*.csv")}
+        names = {path.name for path in stored_files(folder)}
         names |= {
             p.removeprefix(prefix) for entry in self.waiting for p in entry.paths if p.startswith(prefix)
         }
         drafts = []
         for name in sorted(names):
             with suppress(ValueError):
-                period, slug = read_stem(name.removesuffix(".csv"))
+                period, slug = read_stem(name.rpartition(".")[0])
                 if governing := self._config.catalogue.governing(item.name, period):
                     drafts.append(RowDraft(village, governing, period, slug))
         periods = sorted({draft.period for draft in drafts}, reverse=True)

@@ -122,7 +122,11 @@ def begin_row(context: AppContext, draft: RowDraft) -> Upload:
     tables = TablesSoFar(context.office, context.snapshot().config)
     so_far = tables.of(draft)
     reason = next((entry.reason for entry in tables.waiting if entry.name == so_far.waiting), "")
-    if reason and so_far.is_open and not update_text(draft.item, so_far.published, so_far.content):
+    if (
+        reason
+        and so_far.is_open
+        and not update_text(draft.item, so_far.published, so_far.content, so_far.file)
+    ):
         return context.uploads.save(replace(upload, form={"reason": reason}))
     return upload
 

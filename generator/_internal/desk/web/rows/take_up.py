@@ -76,7 +76,7 @@ def missing_rows(context: AppContext, submission: Submission) -> Iterator[RowDra
         item, table = location.item, RowDraft(location.village, location.item, location.period, location.slug)
         before, now = (
             {key_of(item.schema, row): row for row in rows or ()}
-            for rows in (rows_in(bases[path], item), tables.of(table).rows(item))
+            for rows in (rows_in(bases[path], item, path), tables.of(table).rows(item))
         )
         for row in rows_in(content, item) or ():
             key = key_of(item.schema, row)

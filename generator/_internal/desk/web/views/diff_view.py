@@ -52,8 +52,8 @@ def table_changes(
         return TableChanges(location.title, "", _("本期无：没有要公开的内容"), (), 0, item.is_private)
     if item.is_document:
         return _document_changes(location, before, after)
-    new = parse_table_rows(after, item.schema) or []
-    old = parse_table_rows(before, item.schema) if before is not None else []
+    new = parse_table_rows(after, item.schema, location.display_path) or []
+    old = parse_table_rows(before, item.schema, location.display_path) if before is not None else []
     if before is None or old is None:
         summary = (
             _("新的一期，共 {count} 行") if before is None else _("原来的文件读不懂，整份换成这 {count} 行")

@@ -20,9 +20,10 @@ from generator._internal.importer.write.table_csv import parse_table_rows
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.item import TableSchema
-from generator._internal.model.receipt import ROLE, Receipt, Stored
+from generator._internal.model.receipt import ROLE, Receipt, Stored, digests_in
 from generator._internal.privacy.scan.private_folders import require_receipt_store
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
+from generator._internal.records.stored_files import stored_files
 
 PAGE_ROWS = 60
 
@@ -156,11 +157,11 @@ def published_tables(context: AppContext, folder: str) -> list[PublishedTable]:
     config = context.snapshot().config
     content = config.settings.content
     found = []
-    for path in sorted((content / folder).glob("*/*.csv")):
+    for path in stored_files(content / folder, pattern="*/*.*"):
         location = parse_table_path(config.display_path(path), context.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
-        found.append(PublishedTable(location, path.read_bytes().count(b" sha256:")))
+        found.append(PublishedTable(location, len(digests_in(path.read_bytes()))))
     return sorted(
         found, key=lambda table: (table.location.period.text, table.location.display_path), reverse=True
     )

@@ -141,7 +141,9 @@ def displaced_by(context: AppContext, clash: Conflict) -> str:
     if location is None or location.item.is_document or not clash.theirs or not clash.ours:
         return ""
     schema = location.item.schema
-    count, part = missing_rows(schema, rows_by_name(clash.theirs, schema), rows_by_name(clash.ours, schema))
+    count, part = missing_rows(
+        schema, rows_by_name(clash.theirs, schema, clash.path), rows_by_name(clash.ours, schema)
+    )
     text = _(
         "{title}：先交的那一份里有 {count} 行{part}您的表里没有。"
         "选「用我的」是整份换掉，不是合并，这几行就不公开了。"

@@ -42,6 +42,8 @@ class CategorySources:
     grid: Grid | None = None
     table: SheetTable | None = None
     answers: ItemAnswers = field(default_factory=ItemAnswers)
+    # The period is on record without categories: inferring them would correct every row.
+    is_unclassified: bool = False
 
 
 def fill_categories(
@@ -80,6 +82,8 @@ def fill_categories(
             record.cells[kind] = category_of_the_rest(item.suggested.get("expense", {}))
             if record.row + 1 not in error_lines and not has_heading_error:
                 reading.findings.append(_amount_finding(record, blocks[record.block], item, reporter))
+        elif sources.is_unclassified:
+            record.cells[kind] = item.schema.field_named(kind).default
         else:
             record.cells[kind], is_sure = chooser.choose(record, side)
             filled += [record] if record.cells[kind] else []

@@ -47,7 +47,8 @@ class Surroundings:
     ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
     period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
     item's existing rows. ``usual`` is what the clerk answered for whole columns of earlier sheets, and
-    ``given`` are the columns for which the clerk has supplied a value for this one.
+    ``given`` are the columns for which the clerk has supplied a value for this one. Unless the village
+    ``names_books``, a ledger need not say whose it is.
     """
 
     texts: tuple[str, ...] = ()
@@ -57,6 +58,7 @@ class Surroundings:
     sources: CategorySources = field(default_factory=CategorySources)
     usual: Mapping[str, str] = field(default_factory=dict)
     given: Container[str] = ()
+    names_books: bool = True
 
 
 def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings) -> str:
@@ -94,6 +96,8 @@ def fill_gaps(
     _fill_saved_defaults(reading, missing, around, spellings, reporter)
     if account is not None and is_assumed and not is_one_book(reading, item):
         _apply_named_accounts(reading, plan, item, account, around, spellings, reporter)
+    if not around.names_books:
+        _fill_unnamed_book(records, item, around, spellings)
     for column in missing.values():
         if column.role in ("entity", "category") and not item.has_check(RunningBalance):
             _fill_constant(records, column, around, spellings, reporter, reading)
@@ -118,6 +122,23 @@ def fill_gaps(
             reading.findings.append(
                 reporter.finding("sheet-column-missing", heading, positions[name], under=name, **message_args)
             )
+
+
+def _fill_unnamed_book(
+    records: Sequence[Record], item: DisclosureItem, around: Surroundings, spellings: Spellings
+) -> None:
+    """Give the schema's defaults to a single book of which nothing names an entity or an account."""
+    columns = [item.schema.field_named(name) for name in series_columns(item)]
+    is_named = any(
+        series != tuple(column.default for column in columns) for series in around.closings
+    ) or any(
+        any(record.cells[column.name] for record in records)
+        or accounts_in_titles(around.texts, account_words(column, spellings))
+        for column in columns
+    )
+    if not is_named and _count_openings(records, item) <= 1:
+        for record in records:
+            record.cells.update({column.name: column.default for column in columns})
 
 
 def _opening_matches_one_account(
@@ -218,7 +239,11 @@ def _fill_series(
     if len(exact) == 1 or (len(fitting) == 1 and opening is None):
         found = dict(zip(names, (exact or fitting)[0], strict=True))
         for name in empty:
-            _fill(records, name, found[name], _("上期的余额"), reporter, reading)
+            if found[name] != missing[name].default:
+                _fill(records, name, found[name], _("上期的余额"), reporter, reading)
+            else:
+                for record in records:
+                    record.cells[name] = found[name]
         return
     for name in empty:
         word = value_from_titles(missing[name], around.texts, spellings)

@@ -1,0 +1,62 @@
+"""Converts between a stored table, which may leave book and category unsaid, and rows that say them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.write.table_csv import Row, csv_content, header_of, parse_table_rows
+from generator._internal.model.item import TableSchema
+from generator._internal.model.resource import Resource
+from generator._internal.model.village import Village
+from generator._internal.records.csv_file import canonical_csv, read_csv
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.record_path import parse_record_path
+from generator._internal.records.table_reader import TableReader
+from generator._internal.records.unnamed_books import with_books
+
+
+def stored_rows(content: bytes, file: str, village: Village, config: CountyConfig) -> list[Row] | None:
+    """Return the rows of a version of the record ``file``, with what its empty cells stand for."""
+    record = parse_record_path(file, config)
+    item, fields = record.item, record.schema.fields
+    rows = parse_table_rows(content, record.schema, file)
+    if not rows or not item or all(row[at] for at, f in enumerate(fields) if f.default for row in rows):
+        return rows
+    table = read_csv(content, file, TableReader(item.schema))[0]
+    if len(table) != len(rows):
+        return rows
+    ledgers = PackageReader(config).read_package(village).of_item(item.name)
+    own = Resource(village, item, record.period, record.slug, file, "", table)
+    table = with_books([*(one for one in ledgers if one.period < own.period), own])[-1].table
+    columns = (
+        table.texts[field.name] if field.name in table.unstated else cells
+        for field, cells in zip(fields, zip(*rows, strict=True), strict=True)
+    )
+    return list(zip(*columns, strict=True))
+
+
+def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) -> bytes:
+    """Return a version of the record ``file`` in a form that leaves the importer nothing to infer."""
+    schema, rows = parse_record_path(file, config).schema, stored_rows(content, file, village, config)
+    return csv_content(schema, rows, header_of(canonical_csv(content, schema, file))) if rows else content
+
+
+def without_unsaid(
+    rows: Sequence[Row], schema: TableSchema, written: Sequence[Row], meant: Sequence[Row]
+) -> list[Row]:
+    """Return ``rows`` without defaults, and without the book that the file they replace leaves unsaid.
+
+    That file's rows are given as ``written`` and as ``meant``.
+    """
+    columns = list(zip(*rows, strict=True))
+    for at, field in enumerate(schema.fields if rows else ()):
+        if not field.default:
+            continue
+        if field.name not in (schema.rows.accounts or ()):
+            columns[at] = tuple("" if cell == field.default else cell for cell in columns[at])
+            continue
+        unsaid = {full[at] for row, full in zip(written, meant, strict=True) if not row[at]}
+        if len(unsaid) <= 1 and set(columns[at]) == (unsaid or {field.default}):
+            columns[at] = ("",) * len(rows)
+    return list(zip(*columns, strict=True))

@@ -1,0 +1,123 @@
+"""The importer and the desk work on records that are stored as their clerk saved them."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.desk.accounts import PASSWORD, Desk
+from tests.support.desk.clerks import git, hand_in, waiting
+
+HEAD = "日期,摘要,收入,支出\n"
+JANUARY = (
+    f"青石村2026年1月收支\n{HEAD},上月结转,5000,\n1月9日,收承包费,800,\n1月12日,电费,,100\n合计,,800,100\n"
+)
+FEBRUARY = f"{HEAD}2月3日,修水渠,,300\n".encode("gb18030")
+
+
+@pytest.fixture
+def folder(county: Path) -> Path:
+    ledgers = county / "content/qingxi/qingshi/finance"
+    shutil.rmtree(ledgers)
+    ledgers.mkdir()
+    (ledgers / "2026-01.CSV").write_bytes(JANUARY.encode("gb18030"))
+    (ledgers / "2026-02.csv").write_bytes(FEBRUARY)
+    save_again(county, ledgers.with_name("publications.csv"))
+    return ledgers
+
+
+def save_again(county: Path, register: Path) -> None:
+    register.write_bytes(f"公开登记簿\n{register.read_text('utf-8-sig')}".encode("gb18030"))
+    git(county, "add", "--all")
+    git(county, "commit", "-m", "另存")
+
+
+def imported(county: Path, text: str, *options: str) -> None:
+    sheet = county.with_name("账.csv")
+    sheet.write_text(text, "utf-8")
+    done = cunwu("import", sheet, "--item", "finance", *options, cwd=county)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_a_first_ledger_need_not_name_its_book(county: Path, folder: Path):
+    shutil.rmtree(folder)
+
+    imported(county, JANUARY)
+
+    assert ",收承包费,,," in (folder / "2026-01.csv").read_text("utf-8")
+
+
+def test_the_next_month_continues_the_unnamed_book(county: Path, folder: Path):
+    imported(county, f"青石村2026年3月收支\n{HEAD}3月3日,电费,,200\n")
+
+    assert ",电费,,," in (folder / "2026-03.csv").read_text("utf-8")
+
+
+def test_the_same_sheet_again_changes_nothing(county: Path, folder: Path):
+    imported(county, JANUARY, "--replace")
+
+    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.encode("gb18030")
+
+
+def test_a_statement_is_not_held_against_a_book_that_mixes_cash_and_bank(county: Path, folder: Path):
+    statement = county.with_name("对账单.csv")
+    statement.write_text(
+        "交易日期,摘要,收入,支出,余额\n2026-01-09,承包费,800,,4800\n2026-01-12,电费,,100,4700\n", "utf-8"
+    )
+
+    done = cunwu("bank", "import", statement, "--village", "青石村", "--new-account", cwd=county)
+
+    assert "请在账里加一列「账户」" in done.stderr
+
+
+@pytest.mark.parametrize("book", [(), ("--set", "主体=村集体", "--set", "账户=银行")])
+def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path, book: tuple[str, ...]):
+    imported(county, JANUARY.replace("800", "900"), "--replace", *book)
+
+    assert sorted(path.name for path in folder.iterdir()) == ["2026-01.CSV", "2026-02.csv"]
+    assert ",900.00," in (folder / "2026-01.CSV").read_text("utf-8")
+    assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
+
+
+@pytest.mark.parametrize("book", ["", "村集体,银行"])
+def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
+    county: Path, folder: Path, desk: Desk, book: str
+):
+    if book:
+        (folder / "2025-12.csv").write_text(f"日期,摘要,主体,账户,余额\n12月1日,期初,{book},5000\n", "utf-8")
+        git(county, "add", "--all")
+        git(county, "commit", "-m", "账")
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    which, title = {"village": "qingshi", "item": "finance", "stem": "2026-01"}, "青石村 2026年1月 财务收支"
+    page = clerk.follow(clerk.post("/works/correction", which))
+    assert "不用再交" in page.text
+
+    hand_in(clerk, clerk.mend(page, {"H3": "900.00"}, f"{title}.csv", title), reason="金额抄错")
+    address = waiting(supervisor)
+    supervisor.follow(supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}))
+
+    assert (folder / "2026-01.CSV").read_text("utf-8").splitlines()[2:] == [
+        "002,2026-01-09,,收承包费,,,,900.00,,,",
+        "003,2026-01-12,,电费,,,,,100.00,,",
+    ]
+    assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
+
+    done, register = f"/done/{address[-16:]}", folder.with_name("publications.csv")
+    save_again(county, register)
+    posting = {
+        "posted_from": "2026-11-22",
+        "posted_to": "2026-12-22",
+        "place": "东墙",
+        "passphrase": PASSWORD,
+    }
+    supervisor.follow(supervisor.post(f"{done}/posting", posting))
+    assert "东墙" in register.read_text("utf-8")
+
+    save_again(county, register)
+    clerk.follow(clerk.post(f"{done}/undo", {"reason": "改错了"}))
+    supervisor.follow(supervisor.post(f"{done}/sign-undo", {"reason": "改错了", "passphrase": PASSWORD}))
+
+    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.encode("gb18030")
