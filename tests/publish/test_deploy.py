@@ -299,3 +299,12 @@ def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path,
 )
 def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outcome):
     assert read_outcome(lines) is outcome
+
+
+def test_a_pipeline_has_frictionless_validate_what_was_pushed(county, capsys):
+    county.edit("schemas/finance.yaml", 'example: "2026-09-03"', "example: 九月")
+    county.correct()
+    county.git("push", "origin", "main")
+
+    assert county.deploy(is_pipeline=True) == (Outcome.PUBLISHED, 0)
+    assert "[frictionless-schema]" in capsys.readouterr().err

@@ -41,6 +41,7 @@ from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.publish.server.lists_clone import fetch_lists, named_lists_folder
 from generator._internal.publish.server.work_clone import WorkClone, require_own
 from generator._internal.records.receipt_store import ERASED
+from generator._internal.reports.finding_text import by_file, finding_lines
 from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.file_lock import file_lock
@@ -137,6 +138,8 @@ class _Deployment:
         self._annotate()
         self._scan(examined)
         self._build()
+        if job.is_pipeline:
+            self._validate()
         if not examined:
             self._verify_history()
         self._switch()
@@ -240,6 +243,17 @@ class _Deployment:
             self.exit_code = CRASHED
         elif report.errors:
             _warn(_("有错误的表先不公开，错在哪里见上面；其余照常发布"))
+
+    def _validate(self) -> None:
+        """Print what Frictionless finds in the files changed since the last publication.
+
+        A push to the main branch had no merge request to stop, and one table must not stop the county.
+        """
+        with self.step(_("没有核对完，见上面"), title="Frictionless"):
+            from generator._internal.reports.frictionless_check import validate_unpublished
+
+            for file, found in by_file(validate_unpublished(self.job.root)):
+                _warn("\n".join((file, *finding_lines(found, "", None))))
 
     def _verify_history(self) -> None:
         if not (self.job.root / LOG).is_file():
