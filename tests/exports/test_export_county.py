@@ -209,4 +209,4 @@ def test_the_manual_shows_what_each_query_finds_in_the_sample(formats: Path):
         rows = ask(formats / "sqlite", query.read_text(encoding="utf-8"))
         told = manual.partition(f"`{query.name}`：")[2].partition("\n\n")[2].partition("\n\n")[0]
         assert rows
-        assert told.split("\n")[2:] == [f"| {' | '.join(map(str, row))} |" for row in rows], query.name
+        assert told.splitlines()[2:] == [f"| {' | '.join(map(str, row))} |" for row in rows], query.name
