@@ -302,7 +302,7 @@ def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outc
 
 
 def test_a_pipeline_has_frictionless_validate_what_was_pushed(county, capsys):
-    county.edit("schemas/finance.yaml", 'example: "2026-09-03"', "example: 九月")
+    county.edit("schemas/publications.yaml", 'example: "2026-10-09"', "example: 十月")
     county.correct()
     county.git("push", "origin", "main")
 

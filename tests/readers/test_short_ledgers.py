@@ -44,6 +44,12 @@ def test_a_ledger_that_names_no_book_continues_the_only_one(root: Path):
     assert february(root).keys(("主体", "账户", "结余")) == [("村委会", "银行", 600)]
 
 
+def test_the_one_book_may_be_split_into_accounts_that_add_up(root: Path):
+    written(root, FEBRUARY, "日期,摘要,账户,余额\n,上月结转,银行,5000\n,上月结转,现金,800\n")
+
+    assert february(root).column("结余") == [5000, 800]
+
+
 @pytest.mark.parametrize(
     "rows", [",上月结转,5700,\n2026-02-03,修水渠,,300\n", "2026-02-03,修水渠,,300\n,本月结余,5400,\n"]
 )

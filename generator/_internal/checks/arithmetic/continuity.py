@@ -160,6 +160,9 @@ def _new_accounts(
             for flow in carried_flows(table)
             if flow.opening and (table.slug, flow.series) not in closings
         ]
+        if new and (whole := _unnamed_book_split_into(new, absent)):
+            del closings[whole], absent[whole]
+            continue
         carried = carried_lines(table) if new else ()
         for flow in new:
             old = _account_with_same_balance(flow, absent)
@@ -172,6 +175,16 @@ def _new_accounts(
                 yield _opening_finding("opening-undeclared", table, flow)
             elif balances_known and before is not None and flow.opening_line in carried:
                 yield _opening_finding("balance-unknown", table, flow, period=before.title)
+
+
+def _unnamed_book_split_into(flows: Sequence[Flow], absent: Mapping[Account, _Closing]) -> Account | None:
+    """Return the book in ``absent`` that named no account, and closed with what ``flows`` open with."""
+    opened = sum(flow.opening for flow in flows)
+    for account, closing in absent.items():
+        is_unnamed = any(map(closing.table.table.has_default, _check_of(closing.table).by))
+        if is_unnamed and closing.flow.closing == opened:
+            return account
+    return None
 
 
 def _account_with_same_balance(flow: Flow, absent: Mapping[Account, _Closing]) -> Account | None:
