@@ -57,6 +57,15 @@ def test_a_balance_that_is_written_is_held_against_the_month_before(root: Path, 
     assert verdict_on(written(root, FEBRUARY, HEAD + rows)).held_back == [FEBRUARY]
 
 
+@pytest.mark.parametrize(("last", "codes"), [("银收3", []), ("银收4", ["sequence-gap"])])
+def test_vouchers_of_several_kinds_may_count_through_together(root: Path, last: str, codes: list[str]):
+    rows = f"2月3日,收租金,50,,银收1\n2月4日,买纸,,7,银付2\n2月5日,收利息,9,,{last}\n"
+
+    verdict = verdict_on(written(root, FEBRUARY, f"日期,摘要,收入,支出,凭证号\n{rows}"))
+
+    assert [finding.code for finding in verdict.findings] == codes
+
+
 def test_only_fix_rewrites_a_file_and_only_one_without_findings(root: Path):
     wrong = f"{HEAD},上月结转,5000,\n1月9日,收承包费,800,\n注：另有 50 元下月入账\n"
     before = (written(root, JANUARY, wrong) / FEBRUARY).read_bytes()

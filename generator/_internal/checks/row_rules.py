@@ -189,9 +189,14 @@ class Continuous(Rule):
             if numbered is not None:
                 numbers = series.setdefault((*by[index], numbered[0]), {})
                 numbers.setdefault(numbered[1], index)
-        for numbers in series.values():
+        shared: dict[Series, list[int]] = {}
+        for key, numbers in series.items():
+            shared.setdefault(key[:-1], []).extend(numbers)
+        # 银收1, 银付2, 银收3: several kinds may count through together.
+        whole = {key for key, own in shared.items() if len(own) == len(set(own)) == max(own) - min(own) + 1}
+        for key, numbers in series.items():
             ordered = sorted(numbers)
-            if ordered[-1] - ordered[0] < len(ordered):
+            if key[:-1] in whole or ordered[-1] - ordered[0] < len(ordered):
                 continue
             for before, after in pairwise(ordered):
                 if after - before > 1:

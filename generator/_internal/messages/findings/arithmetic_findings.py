@@ -22,7 +22,7 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     ),
     "continuity": Wording(
         N_("{series}期初结余 {opening}，与{period}的期末结余 {closing} 不同"),
-        N_("请核对两期；更正过上期的，本期也要随着改"),
+        N_("请核对两期；更正过上期的，本期写着的结转和余额也要随着改"),
         example="finance/2026-02.csv 第 2 行「结余」 | closing=10,000.00 | opening=10,010.00 | period=2026年1月 | series=村集体 银行：",
     ),
     "balance-missing": Wording(

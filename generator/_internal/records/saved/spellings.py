@@ -122,7 +122,8 @@ def _day(match: re.Match[str], order: Sequence[int], period: Period | None) -> d
     if len(year) == len("2026"):
         return date(int(year), int(month), int(day))
     # A spreadsheet shows 10.10 as 10.1.
-    if period is None or year not in ("", f"{period.start:%y}") or (not year and "." in match[0]):
+    may_lack_zero = not year and match[0].endswith((".1", ".2", ".3"))
+    if period is None or year not in ("", f"{period.start:%y}") or may_lack_zero:
         raise ValueError
     found = date(period.start.year, int(month), int(day))
     if not period.start <= found <= period.end:

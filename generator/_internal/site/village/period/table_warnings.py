@@ -44,7 +44,7 @@ def unchecked_of(resource: Resource) -> str:
     """Return what a short ledger gives no means to check."""
     table, said = resource.table, []
     if table.schema.name_of("balance") in table.unstated:
-        said.append(_("原表没有写期末结余，这里的结余是按收支算出的。"))
+        said.append(_("这里的结余是按收支算出的。"))
     if not is_classified(resource) and len(set(table.keys(table.schema.rows.accounts or ()))) > 1:
         said.append(_("没有写类别的各笔都算作收支，账户之间转的钱也在内。"))
     return "".join(said)
