@@ -1,13 +1,15 @@
-"""Released helpers of git and the web servers that the package itself no longer needs."""
+"""Released helpers that the package itself no longer needs."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from textwrap import indent
 
 from generator._internal.git.run_git import streaming_git
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding
 
 PLAIN = ("--no-optional-locks", "-c", "log.showSignature=false")
 
@@ -28,3 +30,16 @@ def git_in_background(folder: Path, *arguments: str) -> Iterator[Callable[[], by
 def block(head: str, body: str) -> str:
     """Return ``body`` in braces after ``head``, the block syntax of nginx and Caddy."""
     return f"{head} {{\n{indent(body.strip(), '    ')}\n}}\n".lstrip()
+
+
+def hint_of(finding: Finding) -> str:
+    """Return what to do about a finding at the desk."""
+    return finding.desk_hint
+
+
+def sheet_hint(finding: Finding, hints: Mapping[str, str] | None = None) -> str:
+    """Return what to do about a finding in the sheet, or by the caller's own ``hints``."""
+    if hints is None or finding.code not in hints:
+        return finding.sheet_hint if hints is None else finding.hint
+    rest = finding.hint.rpartition("：")[2].partition("；")[0]
+    return _(hints[finding.code]).format(rest=rest, example=finding.facts.get("example", ""))

@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from generator._internal.desk.web import form_input
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place, Severity
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
@@ -227,4 +226,4 @@ def test_a_broken_set_up_is_reported_and_not_a_crash(tmp_path: Path):
 def test_no_hint_at_the_desk_names_an_option_of_the_command_line(code: str):
     finding = Finding(code, Place("x"), "", str(SHEETS[code].hint), Severity.ERROR)
 
-    assert "--" not in hint_of(finding)
+    assert "--" not in finding.desk_hint

@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from generator._internal.importer.excel_output.annotated_workbook import sheet_hint
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place
 from tests.support.desk.clerks import (
@@ -230,4 +229,4 @@ def test_no_hint_in_the_marked_copy_names_a_command():
     for code, wording in SHEETS.items():
         facts = re.findall(r"{(\w+)", wording.message + wording.hint)
         finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
-        assert not any(word in sheet_hint(finding) for word in ("--", "cunwu", "命令行")), code
+        assert not any(word in finding.sheet_hint for word in ("--", "cunwu", "命令行")), code

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.messages import PERMISSIONS, VERIFICATION, WORDING
 from generator._internal.model.finding import Finding, Place
 from tests.support.desk.accounts import PASSWORD, ZHUYUAN, Desk
@@ -214,7 +213,7 @@ def test_no_finding_that_the_desk_can_show_speaks_of_an_option_or_a_command():
     for code in WORDING.keys() - elsewhere:
         facts = re.findall(r"{(\w+)", WORDING[code].message + WORDING[code].hint)
         finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
-        if re.search("--[a-z]|cunwu|命令|git", finding.message + hint_of(finding)):
+        if re.search("--[a-z]|cunwu|命令|git", finding.message + finding.desk_hint):
             wrong.append(code)
 
     assert wrong == []

@@ -166,6 +166,7 @@ def translate_again(fact: object) -> object:
 class Wording:
     """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒).
 
+    ``at_desk`` and ``in_sheet`` replace a hint that would not help at the desk, or in a marked workbook.
     ``example`` is a made-up case for the manual: its location, if it has one, and a value for each placeholder.
     It is written "finance/2026-02.csv 第 3 行 | stated=80.00 | computed=90.00".
     """
@@ -174,6 +175,8 @@ class Wording:
     hint: str
     severity: str = "error"
     example: str = ""
+    at_desk: str = ""
+    in_sheet: str = ""
 
     def example_case(self) -> tuple[str, dict[str, str]]:
         """Return the place and the facts of ``example``."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -68,6 +69,20 @@ class Finding:
             return _(self.message), _(self.hint)
         facts = {name: translate_again(fact) for name, fact in self.facts.items()}
         return _(wording.message).format_map(facts), _(wording.hint).format_map(facts)
+
+    @property
+    def desk_hint(self) -> str:
+        """Return what to do, in terms of the desk's pages."""
+        return self._hint_from(WORDING[self.code].at_desk if self.code in WORDING else "")
+
+    @property
+    def sheet_hint(self) -> str:
+        """Return what to do in the clerk's own workbook."""
+        return self._hint_from(WORDING[self.code].in_sheet if self.code in WORDING else "")
+
+    def _hint_from(self, template: str) -> str:
+        # A finding that was read back from JSON has no facts.
+        return _(template).format_map(defaultdict(str, self.facts)) if template else self.hint
 
     @property
     def is_error(self) -> bool:

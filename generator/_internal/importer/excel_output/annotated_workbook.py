@@ -24,7 +24,6 @@ from generator._internal.importer.excel_output.workbook import (
     write_text,
 )
 from generator._internal.messages import N_, _
-from generator._internal.model.finding import Finding
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MARKER = "cunwu import"
@@ -42,75 +41,6 @@ _HEADINGS: tuple[tuple[str, int], ...] = (
     (N_("怎么回事"), 46),
     (N_("请这样改"), 46),
 )
-# {rest} is what the ordinary hint lists after its last colon.
-_HINTS: Mapping[str, str] = {
-    "sheet-hidden": N_("要读的，请取消隐藏"),
-    "sheet-item-unknown": N_("请在第一行的标题里写明是什么表；从列名看，像是：{rest}"),
-    "sheet-item-several": N_("请在标题里只写这一项"),
-    "sheet-item-document": N_("这一项不用表格填"),
-    "sheet-village-unknown": N_("请核对村名"),
-    "sheet-village-absent": N_("请在标题里写村名"),
-    "sheet-village-several": N_("请在标题里只写一个村"),
-    "sheet-period-absent": N_("请在标题里写明年月，例如 2026年3月"),
-    "sheet-period-other": N_("请在标题里写明是哪一期，例如 2026年第一季度"),
-    "sheet-by-dates": N_("请核对"),
-    "sheet-header-absent": N_("请核对表头的叫法；这一项的列名是：{rest}"),
-    "sheet-heading-unknown": N_("请把表头改成本表的列名；不公开的，删去这一列。本表的列是：{rest}"),
-    "sheet-heading-twice": N_("请只留一列，或把表头改成各自的列名"),
-    "sheet-column-matters": N_("要用这一列的，请把表头改成本表的列名；可以不收的，删去这一列"),
-    "sheet-amount-meaning": N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
-    "sheet-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
-    "sheet-summary-state": N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
-    "sheet-paid-differs": N_("请把金额改成实际发的数，合计跟着改；金额没有错的，改正这一格"),
-    "sheet-below-note": N_("不是的，请删去这些行；是的，把那一行说明移到表的最后"),
-    "sheet-not-household": N_("请一户写一行：同一户的合成一行，几户合写的分开；确实各是一户的，交表时说明"),
-    "sheet-month-differs": N_("请给它写上入账那一天的日期，各月的合计才和表上一样"),
-    "sheet-opening-earlier": N_("请把这一行改成「上月结转」，写上月底的余额"),
-    "sheet-note-meaning": N_("请把各行写成本期实际的数，不算数的行和这句删去"),
-    "sheet-total-name": N_("请在每一段上面写小标题，没有收付的删去"),
-    "sheet-row-ended": N_("已经没有了的，请删去这一行，合计跟着改"),
-    "sheet-remark-meaning": N_("请照表头改这一行的数，合计跟着改"),
-    "sheet-party-is-village": N_("请写和村里有往来的那一方"),
-    "sheet-debt-side": N_("请改正种类：别人欠村里的是「应收款」或「其他债权」，其余是村里欠别人的"),
-    "sheet-side-unknown": N_("请把表头改成「收入」或「支出」；两样都有的，把支出写成负数"),
-    "sheet-debit-unknown": N_("请把这一列的「借」「贷」改写成「收入」「支出」"),
-    "sheet-column-missing": N_("表的右边已经加上这一列，请填写；有下拉的，从里面选"),
-    "sheet-table-above": N_("一个工作表里有两种表的，请把另一种移到别的工作表"),
-    "sheet-span-shorter": N_("按月发的，请把各月合成一张，金额相加，标题写这一期"),
-    "sheet-rows-lost": N_("请把这一期的几张表一起交；那几行确实不要的，交表时说明"),
-    "sheet-words-unknown": N_("是的，请删去这几个字；不是的，请不要交"),
-    "sheet-words-unread": N_("是的，请删去这几个字；不是的，请不要交"),
-    "sheet-scheme-conflict": N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
-    "sheet-parties-differ": N_("请核对是哪一个对"),
-    "sheet-twice": N_("请只留一张"),
-    "sheet-differs": N_("请核对；确实要换的，交表时写明为什么更正"),
-    "sheet-receipts-alike": N_("请对照票据核对"),
-    "sheet-receipts-gone": N_("请核对是否漏了这一行"),
-    "sheet-receipts-moved": N_("请对照票据核对"),
-    "sheet-receipts-unread": N_("这一处不用改表，请告诉县里"),
-    **dict.fromkeys(
-        ("sheet-transfer-open", "sheet-transfer-split"),
-        N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
-    ),
-    "sheet-category-unsure": N_("请核对；不对的，改这一格"),
-    "sheet-row-doubt": N_("是一笔记录的，请补上日期或凭证号；是合计、结余的，在这一行写明；无关的，删去"),
-    "sheet-figure-unplaced": N_("请在旁边写明它是什么，例如「上月结余」；和这张表无关的，删去"),
-    "sheet-households": N_("请核对是不是漏了行；这个户数说的不是这张表的，删去"),
-    "sheet-sides-open": N_("请把表头改成「收入」和「支出」"),
-    "sheet-given-differs": N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的，交表时写明原因"),
-    **dict.fromkeys(("sheet-row-answer", "sheet-given-unplaced"), N_("这一处不用改表，交表时再答一次")),
-    "sheet-cell-picture": N_("是票据的，请在填报台「附票据」里附上"),
-    "sheet-later-differs": N_("请先核对这张表有没有漏记、多记；没有错的，交表时写明为什么更正"),
-    "sheet-too-many-rows": N_("请分成几份；或告诉县里，把编号的位数放宽"),
-    **dict.fromkeys(("picture-faint", "picture-unproved"), N_("请对照照片核对")),
-    "document-item-unknown": N_("请在标题里写明这是什么"),
-    **dict.fromkeys(
-        ("document-no-table", "document-line-open", "document-line-doubt", "document-inferred"),
-        N_("请核对原件"),
-    ),
-    "document-differs": N_("请核对；确实要换的，交表时写明为什么更正"),
-    "receipt-form": N_("票据不写在表里，请删去这一格"),
-}
 # Findings that a clerk cannot fix in the sheet.
 _NOT_IN_SHEET = frozenset({"seal-missing", "seal-stale", "seal-form", "sheet-register-open"})
 
@@ -228,7 +158,7 @@ def _mark(sheet: Any, cell_finding: CellFinding) -> str:
     lines = [
         _("{severity}：{message}").format(severity=_(_SEVERITIES[finding.is_error]), message=finding.message)
     ]
-    note(cells[0], [*lines, sheet_hint(finding)], _MARKER)
+    note(cells[0], [*lines, finding.sheet_hint], _MARKER)
     return str(cells[0].coordinate)
 
 
@@ -285,7 +215,7 @@ def _write_findings_sheet(
             cell_finding.cell,
             finding.place.column or "",
             finding.message,
-            sheet_hint(finding),
+            finding.sheet_hint,
         )
         for index, text in enumerate(texts, start=1):
             cell = sheet.cell(row, index)
@@ -304,12 +234,3 @@ def _write_findings_sheet(
 def is_of_sheet(finding: CellFinding) -> bool:
     """Return whether a clerk can fix a finding in the sheet."""
     return finding.finding.code not in _NOT_IN_SHEET
-
-
-def sheet_hint(finding: Finding, hints: Mapping[str, str] = _HINTS) -> str:
-    """Return what to do about a finding: its entry in ``hints``, else its ordinary hint."""
-    template = hints.get(finding.code)
-    if template is None:
-        return finding.hint
-    rest = finding.hint.rpartition("：")[2].partition("；")[0]
-    return _(template).format(rest=rest, example=finding.facts.get("example", ""))

@@ -8,6 +8,8 @@ COLUMN_CONTENTS: dict[str, Wording] = {
     "sheet-column-matters": Wording(
         N_("「{heading}」这一列里是{holds}；不收这一列，公开的数可能不对"),
         N_("要用这一列的，用 --map {typed}=列名 写明；核对过、可以不收的，写 --map {typed}=（等号后面不写）"),
+        at_desk=N_("请在「对上列名」里选它是哪一列；核对过、可以不收的，选不收"),
+        in_sheet=N_("要用这一列的，请把表头改成本表的列名；可以不收的，删去这一列"),
         example="表.xlsx 第 2 行 | heading=扣款 | holds=金额，和别的列算不到一起 | typed=扣款",
     ),
     "sheet-amount-meaning": Wording(
@@ -15,6 +17,8 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "请在表里加一列「{column}」；它确实就是的，写 --map {typed}={column}；是别的列的，写 --map {typed}=列名"
         ),
+        at_desk=N_("请在「对上列名」里选它是哪一列；表里缺这个数的，加一列再放进来"),
+        in_sheet=N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
         example='表.xlsx 第 2 行「年租金」 | heading=租金(元/月) | doubt=是每月的数 | column=年租金 | typed="租金(元/月)"',
     ),
     "sheet-area-converted": Wording(
@@ -28,6 +32,8 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录，或写 --map {typed}= 不收这一列"
         ),
+        at_desk=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"),
+        in_sheet=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
         example="表.xlsx 第 4 行 | cell=Sheet1:D4 | heading=发放状态 | state=发放失败 | typed=发放状态",
     ),
     "sheet-state-passed": Wording(
@@ -41,6 +47,10 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "请一户写一行：同一户的几行合成一行，金额相加，几户合写的分开；确实各是一户的，加 --row {cell}=记录"
         ),
+        at_desk=N_(
+            "请一户写一行再放进来：同一户的几行合成一行，金额相加，几户合写的分开；确实各是一户的，点一下它是记录"
+        ),
+        in_sheet=N_("请一户写一行：同一户的合成一行，几户合写的分开；确实各是一户的，交表时说明"),
         example="表.xlsx 第 4 行 | cell=Sheet1:C4 | doubt=这一行和第 3 行是同一个姓名",
     ),
     "sheet-unpaid-row": Wording(
@@ -54,11 +64,17 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "请改正种类：别人欠村里的写「应收款」或「其他债权」，村里欠别人的写「借款」「应付款」或「其他债务」；种类没有错的，加 --row {cell}=记录"
         ),
+        at_desk=N_(
+            "请改正这一格：别人欠村里的是「应收款」或「其他债权」，其余是村里欠别人的；没有错的，点一下它是记录"
+        ),
+        in_sheet=N_("请改正种类：别人欠村里的是「应收款」或「其他债权」，其余是村里欠别人的"),
         example="表.xlsx 第 4 行 | cell=Sheet1:B4 | kind=应收款 | means=别人欠村里的 | source=上面的小标题",
     ),
     "sheet-party-is-village": Wording(
         N_("对方或承包方写的是本村自己"),
         N_("请写和村里有往来的那一方；确实就是的，加 --row {cell}=记录"),
+        at_desk=N_("请写和村里有往来的那一方；确实就是的，点一下它是记录"),
+        in_sheet=N_("请写和村里有往来的那一方"),
         example="表.xlsx 第 4 行 | cell=Sheet1:B4",
     ),
     "sheet-loan-is-claim": Wording(
@@ -72,6 +88,8 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "全是收入的，写 --map {typed}=收入；全是支出的，写 --map {typed}=支出；两样都有的，请把支出写成负数，或加一列「收支」"
         ),
+        at_desk=N_("全是收入或全是支出的，在「对上列名」里选；两样都有的，请把支出写成负数"),
+        in_sheet=N_("请把表头改成「收入」或「支出」；两样都有的，把支出写成负数"),
         example="表.xlsx 第 2 行 | heading=金额 | typed=金额",
     ),
     "sheet-side-open": Wording(
@@ -84,6 +102,8 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_(
             "村里自己记的账，「借」是收入，写 --map 借=收入；银行打出来的流水，「借」是支出，写 --map 借=支出"
         ),
+        at_desk=N_("请在「对上列名」里选：村里自己记的账，「借」是收入；银行打出来的流水，「借」是支出"),
+        in_sheet=N_("请把这一列的「借」「贷」改写成「收入」「支出」"),
         example="表.xlsx 第 2 行 | heading=借",
     ),
     "sheet-two-entries": Wording(
@@ -108,6 +128,8 @@ HEADINGS: dict[str, Wording] = {
     "sheet-header-absent": Wording(
         N_("找不到「{item}」的表头"),
         N_("表头的列名可以是：{columns}；叫法不同的，用 --map 表头=列名 写明"),
+        at_desk=N_("请核对表头的叫法；这一项的列名是：{columns}"),
+        in_sheet=N_("请核对表头的叫法；这一项的列名是：{columns}"),
         example="表.xlsx | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注 | item=财务收支",
     ),
     "sheet-heading-unknown": Wording(
@@ -115,11 +137,15 @@ HEADINGS: dict[str, Wording] = {
         N_(
             "请用 --map {typed}=列名 写明，不公开的写 --map {typed}=（等号后面不写）；会记住，下月不用再写。本表的列是：{columns}"
         ),
+        at_desk=N_("请在「对上列名」里选它是哪一列，或选不收；会记住，下月不用再选"),
+        in_sheet=N_("请把表头改成本表的列名；不公开的，删去这一列。本表的列是：{columns}"),
         example='表.xlsx 第 2 行 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注、票据 | heading=收入(上年) | typed="收入(上年)"',
     ),
     "sheet-heading-twice": Wording(
         N_("有两列都像是「{column}」：{headings}"),
         N_("请用 --map 表头={column} 写明要哪一列；会记住，下月不用再写"),
+        at_desk=N_("请在「对上列名」里选各是哪一列"),
+        in_sheet=N_("请只留一列，或把表头改成各自的列名"),
         example="表.xlsx 第 2 行 | column=结余 | headings=J 结余、L 余额",
     ),
     "sheet-accounts-mixed": Wording(
@@ -139,6 +165,8 @@ HEADINGS: dict[str, Wording] = {
         N_(
             "请在表里补上；表里叫法不同的，用 --map 表头={column} 写明；全表都一样的，用 --set {column}=内容 写明"
         ),
+        at_desk=N_("请在「对上列名」里选哪个表头就是它；全表都一样的，在那里填一次"),
+        in_sheet=N_("表的右边已经加上这一列，请填写；有下拉的，从里面选"),
         example="表.xlsx 第 2 行「主体」 | column=主体",
     ),
     "sheet-unit": Wording(
@@ -198,6 +226,8 @@ HEADINGS: dict[str, Wording] = {
         N_("从摘要看不出是哪一类，先填了「{value}」"),
         N_("请核对；用 --map {column}:这一行的摘要=哪一类 写明，会记住，下月不再问"),
         "warning",
+        at_desk=N_("请在这一格里改，或在「对上列名」里确认；会记住，下月不再问"),
+        in_sheet=N_("请核对；不对的，改这一格"),
         example="表.xlsx 第 5 行「类别」 | column=类别 | value=其他支出",
     ),
     "sheet-balance-reckoned": Wording(
@@ -293,6 +323,8 @@ CELL_MEANINGS: dict[str, Wording] = {
         N_("有 {count} 格里嵌着图片（从这一格起），图片没有导入"),
         N_("是票据的，请在填报台「附票据」，或用 cunwu attach 附上"),
         "warning",
+        at_desk=N_("是票据的，请在「附票据」里附上"),
+        in_sheet=N_("是票据的，请在填报台「附票据」里附上"),
         example="账.xlsx E4 | count=3",
     ),
     "sheet-amount-absent": Wording(
@@ -319,6 +351,8 @@ CELL_MEANINGS: dict[str, Wording] = {
         N_("表上的对方、经办人、审批人和 {path} 里已经记下的不同，没有换"),
         N_("以这张表为准的，请加 --replace 再导入"),
         "warning",
+        at_desk=N_("请核对是哪一个对"),
+        in_sheet=N_("请核对是哪一个对"),
         example="账.xlsx | path=content_private/qingxi/qingshi/finance/2026-10.parties.csv",
     ),
     "sheet-parties-replaced": Wording(

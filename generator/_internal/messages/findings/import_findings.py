@@ -40,6 +40,8 @@ BOOKS: dict[str, Wording] = {
     "sheet-rows-lost": Wording(
         N_("{period}原有 {total} 行，其中 {count} 行{part}这张表里没有；只用这张表去换，它们就丢了"),
         N_("请把这一期的几张表一起交，会合成一份；那几行确实不要的，加 --map 原有的行:{words}=不要了"),
+        at_desk=N_("是补交一部分的，请把这一期的几张表一起放进来，会合成一份"),
+        in_sheet=N_("请把这一期的几张表一起交；那几行确实不要的，交表时说明"),
         example="二组.xlsx | count=3 | part=（一组） | period=2026年第一季度 | total=3 | words=qingshi/subsidy/2026Q1/3",
     ),
     "sheet-span-shorter": Wording(
@@ -47,6 +49,8 @@ BOOKS: dict[str, Wording] = {
         N_(
             "按月发的，请把各月合成一张，金额相加，标题写这一期；这一期只有这一次的，加 --map 这一期:{words}=只有这一次"
         ),
+        at_desk=N_("按月发的，请把各月合成一张，金额相加，标题写这一期"),
+        in_sheet=N_("按月发的，请把各月合成一张，金额相加，标题写这一期"),
         example="10月.xlsx | more= | period=2026年第四季度 | stated=「10月」 | words=qingshi/subsidy/2026Q4/10月",
     ),
     "sheet-span-repeated": Wording(
@@ -79,16 +83,22 @@ BOOKS: dict[str, Wording] = {
     "sheet-summary-state": Wording(
         N_("这一行写着「{state}」，公开出去却会算作已经收付"),
         N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录"),
+        at_desk=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"),
+        in_sheet=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
         example="账.xlsx 第 4 行 | cell=Sheet1:B4 | state=此笔作废",
     ),
     "sheet-paid-differs": Wording(
         N_("这一格写着「{state}」，和这一行的金额不一样"),
         N_("请把金额改成实际发的数，合计跟着改；金额没有错的，加 --row {cell}=记录"),
+        at_desk=N_("请把金额改成实际发的数，合计跟着改；金额没有错的，点一下它是记录"),
+        in_sheet=N_("请把金额改成实际发的数，合计跟着改；金额没有错的，改正这一格"),
         example="表.xlsx Sheet1 E4 | state=实发400元 | cell=Sheet1:E4",
     ),
     "sheet-below-note": Wording(
         N_("第 {above} 行有一行说明，看不出从这里往下的各行是不是本期实际收付的"),
         N_("不是的，请删去这些行；是的，加 --row {cell}=记录"),
+        at_desk=N_("不是的，请删去这些行再放进来；是的，点一下它是记录"),
+        in_sheet=N_("不是的，请删去这些行；是的，把那一行说明移到表的最后"),
         example="账.xlsx Sheet1 D9 | above=8 | cell=Sheet1:D9",
     ),
     "sheet-opening-sign": Wording(
@@ -99,16 +109,22 @@ BOOKS: dict[str, Wording] = {
     "sheet-opening-earlier": Wording(
         N_("{amount} 像是更早的结余，不是第一笔以前还剩的钱"),
         N_("请把这一行改成「上月结转」，写上月底的余额；确实就是的，加 --row {cell}=期初"),
+        at_desk=N_("请把这一行改成「上月结转」，写上月底的余额；确实就是的，点一下「上期结余」"),
+        in_sheet=N_("请把这一行改成「上月结转」，写上月底的余额"),
         example="账.xlsx Sheet1 C3 | amount=20000.00 | cell=Sheet1:C3",
     ),
     "sheet-note-meaning": Wording(
         N_("这句说明像是改了表里数字的意思，程序不会照它去改"),
         N_("请把各行写成本期实际的元数、亩数，不算数的行删去，再删去这句；不用改的，加 --row {cell}=不收"),
+        at_desk=N_("请把各行写成本期实际的数，不算数的行和这句删去；不用改的，点一下「不收」"),
+        in_sheet=N_("请把各行写成本期实际的数，不算数的行和这句删去"),
         example="表.xlsx Sheet1 A7 | cell=Sheet1:A7",
     ),
     "sheet-total-name": Wording(
         N_("这个合计的名称{doubt}"),
         N_("请在每一段上面写小标题，没有收付的删去；各行读得没有错的，加 --row {cell}=合计"),
+        at_desk=N_("请在每一段上面写小标题，没有收付的删去；各行读得没有错的，点一下「合计」"),
+        in_sheet=N_("请在每一段上面写小标题，没有收付的删去"),
         example="表.xlsx Sheet1 D8 | doubt=和上面的标题写的不一样 | cell=Sheet1:D8",
     ),
     "sheet-total-words": Wording(
@@ -120,11 +136,15 @@ BOOKS: dict[str, Wording] = {
     "sheet-row-ended": Wording(
         N_("这一行写着「{state}」，公开出去却会算作村里现有的"),
         N_("已经没有了的，请删去这一行，合计跟着改；还在的，加 --row {cell}=记录"),
+        at_desk=N_("已经没有了的，请删去这一行，合计跟着改；还在的，点一下它是记录"),
+        in_sheet=N_("已经没有了的，请删去这一行，合计跟着改"),
         example="表.xlsx Sheet1 F4 | state=已出售 | cell=Sheet1:F4",
     ),
     "sheet-remark-meaning": Wording(
         N_("这一格写着「{state}」，这一行的数像是和表头说的不一样"),
         N_("请照表头改这一行的数，合计跟着改；数没有错的，加 --row {cell}=记录"),
+        at_desk=N_("请照表头改这一行的数，合计跟着改；数没有错的，点一下它是记录"),
+        in_sheet=N_("请照表头改这一行的数，合计跟着改"),
         example="表.xlsx Sheet1 F4 | state=半年租金 | cell=Sheet1:F4",
     ),
     "sheet-remark-sum": Wording(
@@ -169,6 +189,8 @@ BOOKS: dict[str, Wording] = {
     "sheet-month-differs": Wording(
         N_("按日期（没有写的随上一行），这一笔算在 {month} 月，和{source}对不上"),
         N_("请给它写上入账那一天的日期，各月的合计才和表上一样；就按日期分月的，加 --row {cell}=记录"),
+        at_desk=N_("请给它写上入账那一天的日期，各月的合计才和表上一样；就按日期分月的，点一下它是记录"),
+        in_sheet=N_("请给它写上入账那一天的日期，各月的合计才和表上一样"),
         example="账.xlsx 第 7 行 | cell=Sheet1:A7 | month=10 | source=第 10 行的合计或结余",
     ),
     "sheet-transfer-open": Wording(
@@ -176,6 +198,8 @@ BOOKS: dict[str, Wording] = {
         N_(
             "是的，用 --map {column}:这一行的摘要={value} 写明；不是的，照样写明它是哪一类。会记住，下月不再问"
         ),
+        at_desk=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
+        in_sheet=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-split": Wording(
@@ -183,6 +207,8 @@ BOOKS: dict[str, Wording] = {
         N_(
             "是的，用 --map {column}:这一行的摘要={value} 写明；不是的，照样写明它是哪一类。会记住，下月不再问"
         ),
+        at_desk=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
+        in_sheet=N_("是的，把这一格改成「内部转账」；不是的，写明它是哪一类"),
         example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
     ),
     "sheet-transfer-paired": Wording(
@@ -202,6 +228,8 @@ CONSEQUENCES: dict[str, Wording] = {
     "sheet-later-differs": Wording(
         N_("这张表和已有的「{title}」接不上，没有写；要接上，那一期得改：{change}"),
         N_("请先核对这张表有没有漏记、多记；这张表没有错的，加 --replace，这些就跟着改：{all}"),
+        at_desk=N_("请先核对这张表有没有漏记、多记；没有错的，提交时后面各期跟着改"),
+        in_sheet=N_("请先核对这张表有没有漏记、多记；没有错的，交表时写明为什么更正"),
         example="all=2026年10月 财务收支 | change=村集体 现金：期初 1,266.50 → 1,356.50，期末 806.50 → 896.50 | title=2026年10月 财务收支",
     ),
     "sheet-later-wrong": Wording(
@@ -212,6 +240,8 @@ CONSEQUENCES: dict[str, Wording] = {
     "sheet-too-many-rows": Wording(
         N_("这张表有 {rows} 行，本县的「{column}」最多编到 {limit}，没有写"),
         N_("请管理员运行 cunwu upgrade，或把 {source} 里这一列的位数放宽；也可以分成几份，各写一个份名"),
+        at_desk=N_("请分成几份，在「这张表是」里各写一个份名；或告诉县里，把编号的位数放宽"),
+        in_sheet=N_("请分成几份；或告诉县里，把编号的位数放宽"),
         example="column=序号 | limit=9999 | rows=12000 | source=schemas/finance.yaml",
     ),
     "sheet-other-wrong": Wording(
@@ -228,11 +258,17 @@ DOCUMENTS: dict[str, Wording] = {
         example="通知.doc | reason=「通知.doc」是旧格式的 Word",
     ),
     "document-item-unknown": Wording(
-        N_("看不出这份文字是什么"), N_("请用 --item 写明，例如 --item 通知公告"), example="无题.txt"
+        N_("看不出这份文字是什么"),
+        N_("请用 --item 写明，例如 --item 通知公告"),
+        at_desk=N_("请选它是哪一项"),
+        in_sheet=N_("请在标题里写明这是什么"),
+        example="无题.txt",
     ),
     "document-no-table": Wording(
         N_("「{item}」是一张表，这份文字里没有表"),
         N_("请核对文件和 --item"),
+        at_desk=N_("请核对文件和所选的公开项目"),
+        in_sheet=N_("请核对原件"),
         example="通知.docx | item=财务收支",
     ),
     "document-field-unknown": Wording(
@@ -243,11 +279,15 @@ DOCUMENTS: dict[str, Wording] = {
     "document-line-open": Wording(
         N_("原文第 {number} 段还没有着落：{text}"),
         N_("要公开的，用 --keep {number} 照原样收下，或用 --set 填进格子；不收的，加 --leave-out {number}"),
+        at_desk=N_("请核对原件：要公开的，填进格子或照原样收下；不收的，选不收"),
+        in_sheet=N_("请核对原件"),
         example="选举结果.docx | number=7 | text=（图片）",
     ),
     "document-line-doubt": Wording(
         N_("原文第 {number} 段：{why}"),
         N_("请核对原件，改好再导入；确实不用收的，加 --leave-out {number}；照原样公开的，加 --keep {number}"),
+        at_desk=N_("请核对原件：要公开的，填进格子或照原样收下；不收的，选不收"),
+        in_sheet=N_("请核对原件"),
         example="资产负债表.xlsx | number=9 | why=「流动资产合计」写的是 1500.00，按各行算是 1400.00",
     ),
     "document-line-unknown": Wording(
@@ -264,6 +304,8 @@ DOCUMENTS: dict[str, Wording] = {
         N_("{what}"),
         N_("不对的，用 --set 改"),
         "warning",
+        at_desk=N_("不对的，请改"),
+        in_sheet=N_("请核对原件"),
         example="村规民约.docx | what=原文没有写明「通过日期」，先填了文中的 2026-10-12。请核对",
     ),
     "document-differs": Wording(
@@ -271,6 +313,8 @@ DOCUMENTS: dict[str, Wording] = {
         N_(
             "是更正的，加 --replace；要求登记的县，再在公开登记簿写明「更正」；是同一天的另一份，用 --slug 起个名"
         ),
+        at_desk=N_("请核对；确实要换的，交表时写明为什么更正"),
+        in_sheet=N_("请核对；确实要换的，交表时写明为什么更正"),
         example="通知.docx | path=content/qingxi/qingshi/notice/2026-10-15.yaml",
     ),
 }
@@ -292,11 +336,15 @@ PICTURES: dict[str, Wording] = {
     "picture-unproved": Wording(
         N_("照片上的「{column}」有 {count} 个数，没有结余或合计可以核对"),
         _COMPARE,
+        at_desk=N_("请对照照片上的字：不对的当场改；都对的，打勾，按「对照过了」"),
+        in_sheet=N_("请对照照片核对"),
         example="照片.jpg 第 3 行「金额」 | column=金额 | count=12",
     ),
     "picture-faint": Wording(
         N_("照片上的「{column}」看不太清，读作「{read}」"),
         N_("请对照照片；都对的，在填报台打勾，命令行加 --looked-at"),
+        at_desk=N_("请对照照片上的字：不对的当场改；都对的，打勾，按「对照过了」"),
+        in_sheet=N_("请对照照片核对"),
         example="照片.jpg 第 4 行「日期」 | column=日期 | read=2026-10-03",
     ),
 }
@@ -306,6 +354,8 @@ PROOFS: dict[str, Wording] = {
         N_(
             "是记录，请加 --row {cell}=记录；不是的，加 --row {cell}={answer}（也可以写合计、期初、期末、其中、不收）"
         ),
+        at_desk=N_("请点一下，它是什么"),
+        in_sheet=N_("是一笔记录的，请补上日期或凭证号；是合计、结余的，在这一行写明；无关的，删去"),
         example="表.xlsx Sheet1 D5 | amount=550.00 | what=合计或结余 | cell=Sheet1:D5 | answer=合计",
     ),
     "sheet-figure-unplaced": Wording(
@@ -313,11 +363,15 @@ PROOFS: dict[str, Wording] = {
         N_(
             "是上期的结余，请加 --row {cell}=期初；和这张表无关的，加 --row {cell}=不收；是本期的结余或合计的，请核对各行"
         ),
+        at_desk=N_("请点一下，它是什么；是本期的结余或合计的，还要核对各行"),
+        in_sheet=N_("请在旁边写明它是什么，例如「上月结余」；和这张表无关的，删去"),
         example="表.xlsx Sheet1 B2 | cell=Sheet1:B2",
     ),
     "sheet-row-answer": Wording(
         N_("不知道「{cell}」说的是哪一格"),
         N_("请照提示写成「工作表:格子=是什么」，例如 --row Sheet1:C5=合计"),
+        at_desk=N_("请在「您答过的」里撤回这一条，再答一次"),
+        in_sheet=N_("这一处不用改表，交表时再答一次"),
         example="表.xlsx | cell=另一张:D5",
     ),
     "sheet-cell-unplaced": Wording(
@@ -333,6 +387,8 @@ PROOFS: dict[str, Wording] = {
     "sheet-households": Wording(
         N_("这里写的是 {stated} 户，表里有 {counted} 行"),
         N_("请核对是不是漏了行；一户写了几行的，请合成一行；这个户数说的不是这张表的，加 --row {cell}=不收"),
+        at_desk=N_("请核对是不是漏了行；这个户数说的不是这张表的，点「不收」"),
+        in_sheet=N_("请核对是不是漏了行；这个户数说的不是这张表的，删去"),
         example="表.xlsx Sheet1 A9 | stated=5 | counted=3 | cell=Sheet1:A9",
     ),
     "sheet-half": Wording(
@@ -345,6 +401,8 @@ PROOFS: dict[str, Wording] = {
         N_(
             "村里的账，请加 --map {debit}=收入 --map {credit}=支出；银行的对账单，加 --map {debit}=支出 --map {credit}=收入"
         ),
+        at_desk=N_("请点一下，这张表是哪一种；会记住，下月不用再选"),
+        in_sheet=N_("请把表头改成「收入」和「支出」"),
         example="表.xlsx Sheet1 C2 | debit=借方 | credit=贷方",
     ),
     "sheet-units-differ": Wording(
@@ -378,11 +436,15 @@ PROOFS: dict[str, Wording] = {
     "sheet-given-differs": Wording(
         N_("{account}按表算出来是 {counted}，您给的数是 {given}，相差 {difference}"),
         N_("请核对是不是漏了一笔、写错了一笔；表和存折都没有错的（未达账项），用 --outstanding 写明原因"),
+        at_desk=N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的（未达账项），写明原因"),
+        in_sheet=N_("请核对是不是漏了一笔、写错了一笔；两边都没有错的，交表时写明原因"),
         example="表.xlsx | account=村集体 银行： | counted=1,114.50 | given=1,234.50 | difference=120.00",
     ),
     "sheet-given-unplaced": Wording(
         N_("不知道您给的 {given} 是哪张表、哪个账户的"),
         N_("请写成 --against 银行=数目，几个名称用逗号隔开；可以核对的有：{choices}"),
+        at_desk=N_("请在这张表的数目下面再填一次"),
+        in_sheet=N_("这一处不用改表，交表时再答一次"),
         example="表.xlsx | given=1,114.50 | choices=青石村,财务收支,2026-03,村集体,银行；青石村,财务收支,2026-03,村集体,现金",
     ),
 }
@@ -478,6 +540,8 @@ SHEETS: dict[str, Wording] = {
         N_("这个工作表是隐藏的，没有读"),
         N_("要读的，请取消隐藏，或用 --sheet 写明"),
         "warning",
+        at_desk=N_("要读的，请在表格软件里取消隐藏，再放进来一次"),
+        in_sheet=N_("要读的，请取消隐藏"),
         example="表.xlsx",
     ),
     "sheet-hidden-rows": Wording(
@@ -501,28 +565,44 @@ SHEETS: dict[str, Wording] = {
     "sheet-item-unknown": Wording(
         N_("看不出这是哪一项公开内容"),
         N_("请用 --item 写明；从列名看，像是：{items}"),
+        at_desk=N_("请在「这张表是」里选公开项目；从列名看，像是：{items}"),
+        in_sheet=N_("请在第一行的标题里写明是什么表；从列名看，像是：{items}"),
         example="表.xlsx | items=财务收支、社区基金、财务收支报表",
     ),
     "sheet-item-several": Wording(
         N_("标题里有好几项：{titles}"),
         N_("请用 --item 写明是哪一项"),
+        at_desk=N_("请在「这张表是」里选是哪一项"),
+        in_sheet=N_("请在标题里只写这一项"),
         example="表.xlsx | titles=承包租赁合同、财务收支、救灾救助款物",
     ),
     "sheet-item-document": Wording(
         N_("「{item}」是一篇文书，不是一张表，不能从表格导入"),
         N_("请打开填报台，把它放进首页的方框，会变成一张网页表单"),
+        at_desk=N_("请回到首页，把这张表单独放进来一次，会变成一张网页表单"),
+        in_sheet=N_("这一项不用表格填"),
         example="表.xlsx | item=通知公告",
     ),
     "sheet-village-unknown": Wording(
         N_("没有叫「{name}」的村或社区"),
         N_("请核对村名；本县有的村，可用 --village 写明"),
+        at_desk=N_("请核对村名；本县有的村，在「这张表是」里选"),
+        in_sheet=N_("请核对村名"),
         example="表.xlsx | name=红旗村",
     ),
     "sheet-village-absent": Wording(
-        N_("看不出这是哪个村的表"), N_("请在标题里写村名，或用 --village 写明"), example="表.xlsx"
+        N_("看不出这是哪个村的表"),
+        N_("请在标题里写村名，或用 --village 写明"),
+        at_desk=N_("请在「这张表是」里选村"),
+        in_sheet=N_("请在标题里写村名"),
+        example="表.xlsx",
     ),
     "sheet-village-several": Wording(
-        N_("不止一个村：{names}"), N_("请用 --village 写明是哪个村"), example="表.xlsx | names=青石村、竹园村"
+        N_("不止一个村：{names}"),
+        N_("请用 --village 写明是哪个村"),
+        at_desk=N_("请在「这张表是」里选村"),
+        in_sheet=N_("请在标题里只写一个村"),
+        example="表.xlsx | names=青石村、竹园村",
     ),
     "sheet-village-outside": Wording(
         N_("这是{name}的表，不归这里交"),
@@ -552,16 +632,21 @@ SHEETS: dict[str, Wording] = {
     "sheet-period-absent": Wording(
         N_("看不出这张表是哪一期的"),
         N_("请在标题里写明年月，或用 --period 写明，例如 {example}"),
+        at_desk=N_("请在「这张表是」里写期间，例如 2026-03、2026Q1 或 2026"),
+        in_sheet=N_("请在标题里写明年月，例如 2026年3月"),
         example="表.xlsx | example=2026Q1",
     ),
     "sheet-period-other": Wording(
         N_("标题说的是{stated}，「{item}」的一期不是这样长"),
         N_("请在标题里写明是哪一期，或用 --period 写明，例如 {example}"),
+        at_desk=N_("请在「这张表是」里写期间，例如 {example}"),
+        in_sheet=N_("请在标题里写明是哪一期，例如 2026年第一季度"),
         example="表.xlsx | example=2026Q1 | item=补贴发放 | stated=2026年3月",
     ),
     "sheet-period-conflict": Wording(
         N_("一处说是{one}，另一处写的是{other}"),
         N_("请核对标题、工作表名和文件名，把写错的一处改正"),
+        at_desk=N_("请改正标题，或在「这张表是」里写是哪一期"),
         example="表.xlsx | one=2026年3月 | other=2026年4月",
     ),
     "sheet-period-several": Wording(
@@ -572,6 +657,8 @@ SHEETS: dict[str, Wording] = {
     "sheet-scheme-conflict": Wording(
         N_("这份名单要收作「{scheme}」，却有一处写的是「{other}」"),
         N_("是{scheme}的，请把这一处改成这个名字；是另一种的，请单独导入，用 --slug 另起一个名字"),
+        at_desk=N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
+        in_sheet=N_("请把这一处改成这种补贴的名字；是另一种的，请单独交"),
         example="高龄津贴/第一季度.xlsx | other=残疾人两项补贴 | scheme=高龄津贴",
     ),
     "sheet-scheme-unknown": Wording(
@@ -581,17 +668,22 @@ SHEETS: dict[str, Wording] = {
             "加上「代号: 名字」。名字是表里一列的，也可以加 --map 表头=备注，写在每一行上"
         ),
         "warning",
+        at_desk=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
         example="名单.csv | item=补贴发放 | known=高龄津贴 | name=农机购置补贴 | schema=schemas/subsidy.yaml",
     ),
     "sheet-words-unknown": Wording(
         N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),
         N_("是的，加 --map 标题:{words}=照收，写着同样的字的表都照收；不是的，请挪走"),
+        at_desk=N_("是的，请删去这几个字；不是的，请不要交"),
+        in_sheet=N_("是的，请删去这几个字；不是的，请不要交"),
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),
     "sheet-words-unread": Wording(
         N_("标题、工作表名或文件名里的「{words}」看不懂，这张表当作了{village}这一期的{item}"),
         N_("不是的，请不要交；是的，可以删去这几个字，或加 --map 标题:{words}=照收"),
         "warning",
+        at_desk=N_("是的，按「是，照收」，或删去这几个字；不是的，请不要交"),
+        in_sheet=N_("是的，请删去这几个字；不是的，请不要交"),
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),
     "sheet-not-final": Wording(
@@ -606,6 +698,8 @@ SHEETS: dict[str, Wording] = {
         N_("按日期分期：{periods}"),
         N_("请核对；整张表是一期的，请用 --period 写明"),
         "warning",
+        at_desk=N_("请核对；整张表是一期的，在「这张表是」里写期间"),
+        in_sheet=N_("请核对"),
         example="表.xlsx | periods=2026年3月、2026年4月",
     ),
     "sheet-date-outside": Wording(
@@ -636,6 +730,8 @@ SHEETS: dict[str, Wording] = {
     "sheet-table-above": Wording(
         N_("这一行在认出的表头上面，不知道是什么"),
         N_("一个工作表里有两种表的，请把另一种移到别的工作表；表头叫法不同的，用 --map 表头=列名 写明"),
+        at_desk=N_("一个工作表里有两种表的，请把另一种移到别的工作表；表头叫法不同的，在「对上列名」里选"),
+        in_sheet=N_("一个工作表里有两种表的，请把另一种移到别的工作表"),
         example="表.xlsx 第 2 行",
     ),
     "sheet-total-unread": Wording(
@@ -778,11 +874,15 @@ SHEETS: dict[str, Wording] = {
     "sheet-twice": Wording(
         N_("{period}有两张表：这一张和{other}"),
         N_("请只留一张；两张都要的，用 --sheet 和 --slug 分两次导入"),
+        at_desk=N_("请只留一张；两张都要的，在「这张表是」里给其中一张写上份名"),
+        in_sheet=N_("请只留一张"),
         example="账.xlsx | other=账.xlsx Sheet1 | period=2026年3月",
     ),
     "sheet-differs": Wording(
         N_("{path} 已经有了，内容不同：多 {added} 行，少 {removed} 行，改 {changed} 行，没有写"),
         N_("请核对下面列出的不同；确实要换的，加 --replace；要求登记的县，再在公开登记簿写明「更正」"),
+        at_desk=N_("请核对列出的不同"),
+        in_sheet=N_("请核对；确实要换的，交表时写明为什么更正"),
         example="finance/2026-03.csv | added=0 | changed=1 | path=content/qingxi/qingshi/finance/2026-03.csv | removed=0",
     ),
     **CONSEQUENCES,
@@ -790,22 +890,31 @@ SHEETS: dict[str, Wording] = {
         N_("和 {key} 这一行日期、摘要、金额都一样的行多了或少了，它留着的票据可能是另一笔的"),
         N_("请对照票据核对；不是这一笔的，用 cunwu attach --detach 去掉"),
         "warning",
+        at_desk=N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
+        in_sheet=N_("请对照票据核对"),
         example="key=014",
     ),
     "sheet-receipts-gone": Wording(
         N_("原来附了票据的一行（{key}）这张表里没有了，它的票据就不再公开"),
         N_("请核对是否漏了这一行；确实删去的，不用管；改了编号的，用 cunwu attach 附到新的一行"),
         "warning",
+        at_desk=N_("请核对是否漏了这一行；改了编号的，在「附票据」里附到新的一行"),
+        in_sheet=N_("请核对是否漏了这一行"),
         example="key=014",
     ),
     "sheet-receipts-moved": Wording(
         N_("{key} 这一行原来的票据留着，但{columns}和原来不同，可能已经不是同一笔"),
         N_("请对照票据核对；不是这一笔的，用 cunwu attach --detach 去掉"),
         "warning",
+        at_desk=N_("请在「附票据」里对照着看；不是这一笔的，在那里拿掉"),
+        in_sheet=N_("请对照票据核对"),
         example="columns=支出 | key=014",
     ),
     "sheet-receipts-unread": Wording(
-        N_("原来的表里有票据，但表读不出来，没有换"), N_("请先运行 cunwu check，把原来的表改好，再导入")
+        N_("原来的表里有票据，但表读不出来，没有换"),
+        N_("请先运行 cunwu check，把原来的表改好，再导入"),
+        at_desk=N_("这一处不用改表，请告诉县里"),
+        in_sheet=N_("这一处不用改表，请告诉县里"),
     ),
     "sheet-register-open": Wording(
         N_("公开登记簿还没有这一期，表里也没有写明{missing}"),

@@ -174,6 +174,7 @@ STATUTES: dict[str, Wording] = {
         N_("放假安排里没有 {year} 年，这里按工作日算的期限没有判断"),
         N_("请县管理员升级程序后运行 cunwu upgrade，或照国务院办公厅的通知补进 schemas/codes/holidays.yaml"),
         "warning",
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="matters/2026.csv 第 3 行「答复日」 | year=2026",
     ),
     "term-long": Wording(
@@ -217,6 +218,7 @@ STATUTES: dict[str, Wording] = {
         N_("{item} {period}没有张贴登记"),
         N_("请在公开登记簿补上审核和张贴日期：用填报台，或 cunwu register"),
         "warning",
+        at_desk=N_("请补上审核和张贴的日期"),
         example="finance/2026-01.csv | item=财务收支 | period=2026年1月",
     ),
     "display-short": Wording(

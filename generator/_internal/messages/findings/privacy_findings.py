@@ -11,6 +11,7 @@ _NO_NAME = N_(
     "请把姓名写成「某某」：填报台按「遮住姓名」，导入时加 --mask-names，文件用 cunwu privacy mask 改写。"
     "认错了或确需公开的，由负责人写入 site_config/privacy_allow.yaml"
 )
+_NO_NAME_AT_DESK = N_("请把姓名写成「某某」；认错了或确需公开的，请告诉县里")
 _MASK = N_("请整列改用同一种写法，或删去这一列")
 MOVE_LIST = N_(
     "请运行 cunwu import --display 这个文件：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
@@ -39,15 +40,19 @@ KINDS: dict[str, Wording] = {
     "masked-mixed": Wording(N_("遮盖的写法与别处不同，几处合起来可能看出全部"), _MASK),
     "masked-recombined": Wording(N_("同一人的号码在几处遮住的位置不同，合起来能看出更多"), _MASK),
     "address": Wording(N_("可能是住家的门牌地址"), N_("住址请只写到村民小组") + "；" + _CONFIRM, "warning"),
-    "health": Wording(N_("可能写明了某人的疾病或残疾"), _NO_NAME, "warning"),
-    "welfare": Wording(N_("可能写明了谁在领低保、特困等救助"), _NO_NAME, "warning"),
-    "minor": Wording(N_("可能写明了某个未成年人"), _NO_NAME, "warning"),
+    "health": Wording(N_("可能写明了某人的疾病或残疾"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
+    "welfare": Wording(N_("可能写明了谁在领低保、特困等救助"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
+    "minor": Wording(N_("可能写明了某个未成年人"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
     "listed-name": Wording(
         N_("说明里有名单上的姓名"),
         N_("名单到期就撤下，说明会一直公开。请不要写是谁，例如改成「一户姓名写错，一户停发」"),
         "warning",
     ),
-    "person-list": Wording(N_("是列有个人的名单，不能进公开的仓库：历史里的姓名到期撤不下"), MOVE_LIST),
+    "person-list": Wording(
+        N_("是列有个人的名单，不能进公开的仓库：历史里的姓名到期撤不下"),
+        MOVE_LIST,
+        at_desk=N_("这一处不用改表，请告诉县里"),
+    ),
     "birth-date": Wording(N_("可能是某人的出生日期"), _CONFIRM, "warning"),
     "gps": Wording(
         N_("照片里记有拍摄地点"), N_("请去掉照片的位置信息后再放入（手机相册的分享选项里可以去掉）")

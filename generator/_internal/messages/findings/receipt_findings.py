@@ -10,6 +10,8 @@ RECEIPTS: dict[str, Wording] = {
         N_(
             "请用 cunwu attach 附票据，不要手写；规定的写法是：电费发票 sha256:（64 位小写字母和数字），几张之间用「；」隔开，不重复"
         ),
+        at_desk=N_("票据请在「附票据」里附，不要手写；写乱了的按「还原」"),
+        in_sheet=N_("票据不写在表里，请删去这一格"),
         example="finance/2026-02.csv 第 4 行「票据」",
     ),
     "receipt-refused": Wording(
@@ -23,6 +25,7 @@ RECEIPTS: dict[str, Wording] = {
             "请在附票据的电脑和这里各运行一次 cunwu sync；找不到的，用 cunwu attach 重新附上，并用 --detach 去掉旧的"
         ),
         "warning",
+        at_desk=N_("请在「附票据」里拿掉这一张，重新附上"),
         example="finance/2026-02.csv 第 4 行「票据」 | digest=1f1f1f1f",
     ),
     "receipt-changed": Wording(
@@ -97,23 +100,29 @@ ATTACHING: dict[str, Wording] = {
         N_(
             "请把每张图放大看一遍，没有身份证号、银行卡号、手机号的，加上 --looked-at（勾选「我已看过」）再附"
         ),
+        at_desk=N_("请把每张图放大看一遍，没有这些号码的，在「我已看过」前打勾再附"),
         example="finance/2026-02.csv 第 5 行「票据」",
     ),
     "attach-row": Wording(
         N_("这张表里没有{column}是「{key}」的一行"),
         N_("请照表里的写法写，例如 {example}"),
+        at_desk=N_("请回到「附票据」，从列出的行里选；同一个编号有两行的，先在「整理」里改好"),
         example="finance/2026-02.csv | column=序号 | example=001 | key=4",
     ),
     "attach-no-column": Wording(
         N_("「{item}」不能把票据附在某一行"),
         N_("请不写 --row，附在整期上；要附在行上的，请县里在表格规定里加一列票据"),
+        at_desk=N_("请附在整期上；要附在某一行的，请告诉县里"),
         example="notice/2026-02-20.csv | item=通知公告",
     ),
     "attach-no-table": Wording(
         N_("还没有这张表"), N_("请先导入或填好这一期的表，再附票据"), example="finance/2026-03.csv"
     ),
     "attach-broken-table": Wording(
-        N_("这张表读不出来"), N_("请先运行 cunwu check，照提示改好，再附票据"), example="finance/2026-02.csv"
+        N_("这张表读不出来"),
+        N_("请先运行 cunwu check，照提示改好，再附票据"),
+        at_desk=N_("请先在「整理」里把标红的改好，再附票据"),
+        example="finance/2026-02.csv",
     ),
     "attach-unregistered": Wording(
         N_("公开登记簿里还没有这一期"),
@@ -179,6 +188,7 @@ ATTACHING: dict[str, Wording] = {
     "attach-detached": Wording(
         N_("这里没有校验值以 {digest} 开头的票据"),
         N_("运行 cunwu attach --list 看看有哪些"),
+        at_desk=N_("可能已经拿掉了，请刷新这一页看看"),
         example="finance/2026-02.csv 第 5 行「票据」 | digest=00000000",
     ),
 }

@@ -91,6 +91,7 @@ RECORDS: dict[str, Wording] = {
     "item-must-be-private": Wording(
         N_("「{item}」列有个人姓名，不能放在公开的文件夹里，没有读"),
         MOVE_LIST,
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="subsidy | item=补贴发放",
     ),
     "item-must-be-public": Wording(
@@ -173,11 +174,13 @@ RECORDS: dict[str, Wording] = {
     "header-absent": Wording(
         N_("找不到表头"),
         N_("请在数据上面写一行表头：{columns}；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
+        at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
     ),
     "header-missing": Wording(
         N_("表头缺少「{column}」"),
         N_("请补上「{column}」；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
+        at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 1 行「日期」 | column=日期",
     ),
     "header-unit": Wording(
@@ -188,16 +191,19 @@ RECORDS: dict[str, Wording] = {
     "header-duplicate": Wording(
         N_("表头里「{column}」不止一次"),
         N_("请只保留一列；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
+        at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
     ),
     "header-unknown": Wording(
         N_("表头第 {position} 列「{column}」不是本表的列"),
         N_("请删去，或改成本表的列名：{columns}；要照原表收，请把文件移出仓库，用 cunwu import 导入"),
+        at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 1 行「经手人」 | column=经手人 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注 | position=12",
     ),
     "header-personal": Wording(
         N_("第 {position} 列是个人信息，不能放在这里"),
         N_("请把这一整列从表里删掉再提交；已经提交过的，历史里还有，请告诉县里用 cunwu privacy purge 清除"),
+        at_desk=N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
         example="finance/2026-02.csv 第 1 行「身份证号」 | position=12",
     ),
     "rows-missing": Wording(
@@ -213,6 +219,7 @@ RECORDS: dict[str, Wording] = {
     "row-unread": Wording(
         N_("这一行不是一条完整的记录，也不是能核对的合计"),
         N_("请补全或删去这一行；是分段或别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
+        at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 4 行",
     ),
     "line-unread": Wording(
@@ -501,22 +508,26 @@ RECORDS: dict[str, Wording] = {
         N_("名单还没有写承诺：公示期满、名单删除以后，就无从证明合计和户数"),
         N_("请运行 cunwu privacy seal；导入时加 --display，承诺和公示期一次写好"),
         "warning",
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="subsidy/2025Q4--elderly.csv",
     ),
     "list-missing": Wording(
         N_("这份名单要公示到 {day}，这台机器上却只有它的承诺，网页上显示不了姓名"),
         N_("请在名单的仓库里推送它，再在这台机器上取回（git pull）"),
         "warning",
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="subsidy/2025Q4--elderly.sealed.yaml | day=2026-01-25",
     ),
     "seal-stale": Wording(
         N_("名单和写下的承诺不符：名单后来改过，或承诺被人改过"),
         RENEW_COMMITMENT,
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="subsidy/2025Q4--elderly.csv",
     ),
     "seal-form": Wording(
         N_("读不懂这份名单承诺"),
         N_("这个文件由程序写出，请不要手改；请运行 cunwu privacy seal 重写"),
+        at_desk=N_("这一处不用改表，请告诉县里"),
         example="subsidy/2025Q3--elderly.sealed.yaml",
     ),
     # Tables against the ledger. These are for the clerk, and no page shows them.

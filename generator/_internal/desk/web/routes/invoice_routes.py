@@ -18,7 +18,6 @@ from generator._internal.desk.web.routes.receipt_routes import (
     require_store,
 )
 from generator._internal.desk.web.views.cover_view import PictureToCover, cover_page, offers_of, pictures_in
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.receipt_views import row_of
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts import read_invoices
@@ -89,7 +88,7 @@ def confirm(key: str) -> AnyResponse:
         context.uploads.put_receipts(key, changes)
         added += len(changes)
         for finding in outcome.findings:
-            flash(f"{finding.place.file}：{finding.message}。{hint_of(finding)}")
+            flash(f"{finding.place.file}：{finding.message}。{finding.desk_hint}")
     flash(_("附好 {count} 张发票。").format(count=added))
     if refused:
         return _page(context.read(context.uploads.load(key)), table, refused, findings, chosen)

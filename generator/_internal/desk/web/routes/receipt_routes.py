@@ -18,7 +18,6 @@ from generator._internal.desk.web.rows.row_drafts import is_row
 from generator._internal.desk.web.uploads import TableHints, UploadNotFoundError
 from generator._internal.desk.web.views.choices import village_choices
 from generator._internal.desk.web.views.cover_view import PictureToCover, cover_page, pictures_to_cover
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.receipt_views import (
     ReceiptRow,
     published_tables,
@@ -99,7 +98,7 @@ def _page(
     search_text, first = text_field(request.args, "words", 60), request.args.get("first", "")
     # This page shows no picture, so it leaves out the reminder to check the pictures.
     found = outcome.findings if outcome else ()
-    findings = [(entry, hint_of(entry)) for entry in found if entry.code != "attach-unlooked"]
+    findings = [(entry, entry.desk_hint) for entry in found if entry.code != "attach-unlooked"]
     display_path = table.target.display_path
     return render_template(
         "receipts.html.j2",
@@ -186,7 +185,7 @@ def show_attached(
     if duplicates:
         flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
     for finding in outcome.findings:
-        flash(f"{finding.place.file}：{finding.message}。{hint_of(finding)}")
+        flash(f"{finding.place.file}：{finding.message}。{finding.desk_hint}")
     return redirect(_address(key, imported_table, row.key, "row"))
 
 
@@ -277,7 +276,7 @@ def remove(key: str) -> AnyResponse:
         imported.snapshot.config, _receipt_target(table, row), digest, table.target.content
     )
     if outcome.has_errors:
-        raise BadFormError(" ".join(f"{entry.message}。{hint_of(entry)}。" for entry in outcome.findings))
+        raise BadFormError(" ".join(f"{entry.message}。{entry.desk_hint}。" for entry in outcome.findings))
     context.uploads.put_receipts(
         key, [receipt_change(imported, table, row, entry, outcome) for entry in outcome.added]
     )

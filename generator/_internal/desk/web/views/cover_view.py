@@ -16,7 +16,6 @@ from werkzeug.datastructures import MultiDict
 from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.uploads import UploadStore
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.receipt_views import ReceiptRow
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.formats.ocr.reader import ocr_problem
@@ -168,7 +167,7 @@ def cover_page(
         row=row,
         pictures=pictures,
         findings=[
-            (finding, hint_of(finding))
+            (finding, finding.desk_hint)
             for finding in dict.fromkeys(outcome.findings if outcome else findings)
         ],
         proposals=proposals,

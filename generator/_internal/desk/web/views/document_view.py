@@ -12,7 +12,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.document_fields import is_long
@@ -172,5 +171,5 @@ def _help(field: Field, kind: str) -> str:
 
 def finding_text(finding: CellFinding) -> str:
     """Return what is wrong and what to do about it."""
-    hint = hint_of(finding.finding)
+    hint = finding.finding.desk_hint
     return f"{finding.finding.message}。{hint}" if hint else finding.finding.message

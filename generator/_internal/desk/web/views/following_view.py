@@ -13,7 +13,6 @@ from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.review.earlier_submissions import earlier_notices, paths_of, rival_notices
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.questioned_rows import questioned_rows
 from generator._internal.desk.web.views.submission_view import changes_of_submission
 from generator._internal.importer.write.later_tables import BrokenTable, broken_by
@@ -52,7 +51,7 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     notices = [
         *upload_notices(imported),
         *(
-            OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=hint_of(one)))
+            OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=one.desk_hint))
             for one in weighty
         ),
         *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),

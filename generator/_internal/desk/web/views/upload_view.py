@@ -18,7 +18,6 @@ from generator._internal.desk.web.import_cache import (
 )
 from generator._internal.desk.web.uploads import TableHints, Upload
 from generator._internal.desk.web.views.diff_view import change_counts
-from generator._internal.desk.web.views.hints import hint_of
 from generator._internal.desk.web.views.proof_view import ProofView, proof_of
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
@@ -215,7 +214,7 @@ def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
         cell_finding.cell,
         finding.place.column or "",
         finding.message,
-        hint_of(finding),
+        finding.desk_hint,
         finding.is_error,
         is_in_picture=finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells,
         asks_row=finding.code in ROW_QUESTIONS,
