@@ -669,6 +669,7 @@ SHEETS: dict[str, Wording] = {
         ),
         "warning",
         at_desk=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
+        in_sheet=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
         example="名单.csv | item=补贴发放 | known=高龄津贴 | name=农机购置补贴 | schema=schemas/subsidy.yaml",
     ),
     "sheet-words-unknown": Wording(
