@@ -42,8 +42,8 @@ from generator._internal.reports.county_check import (
 from generator._internal.reports.finding_store import FindingDicts
 
 if TYPE_CHECKING:
-    from generator._internal.build.build_report import BuildReportOfDicts
-    from generator._internal.flags.flag_report import FlagDict
+    from generator._internal.audit.flags.flag_report import FlagDict
+    from generator._internal.builder.build_report import BuildReportOfDicts
 
 __all__ = [
     "CountyRecords",
@@ -150,10 +150,10 @@ class CountyRecords:
 
         Raises KeyError for an unknown village, and PeriodError. Gives a RecordsWarning for what was left out.
         """
-        from generator._internal.build.config_cache import copied_histories
+        from generator._internal.audit.flags.flag_report import FlagReport
+        from generator._internal.audit.flags.read_flags import read_flags
+        from generator._internal.builder.config_cache import copied_histories
         from generator._internal.commands.common_options import effective_date
-        from generator._internal.flags.flag_report import FlagReport
-        from generator._internal.flags.read_flags import read_flags
 
         self._reopen()
         config, county = self._config, self._county
@@ -172,9 +172,9 @@ class CountyRecords:
 
     def build(self, as_of: date, *, workers: int = 1) -> BuildReportOfDicts:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
-        from generator._internal.build.build_county import run_build
-        from generator._internal.build.build_paths import BuildPaths
-        from generator._internal.build.build_report import BuildReportOfDicts
+        from generator._internal.builder.build_county import run_build
+        from generator._internal.builder.build_paths import BuildPaths
+        from generator._internal.builder.build_report import BuildReportOfDicts
 
         self._reopen()
         root = self._config.root

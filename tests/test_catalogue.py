@@ -112,7 +112,15 @@ _DATA = {
     "已",
 }
 # Folders that know the words of forms and of privacy as data; what they say stands in messages/.
-_DATA_FOLDERS = ("privacy/", "importer/", "formats/", "flags/", "bank/", "checks/books/", "records/saved/")
+_DATA_FOLDERS = (
+    "privacy/",
+    "importer/",
+    "formats/",
+    "audit/flags/",
+    "audit/bank/",
+    "checks/books/",
+    "records/saved/",
+)
 
 
 def test_the_template_of_messages_is_current():

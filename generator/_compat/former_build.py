@@ -18,14 +18,14 @@ from typing import Any, BinaryIO
 
 from generator._compat.former_caches import Overview, Past, Sources, mark_of_part, restored
 from generator._compat.former_dicts import finding_of_mapping
-from generator._internal.build import build_county
-from generator._internal.build.build_lock import LOCK_TIMEOUT
-from generator._internal.build.build_paths import BuildPaths
-from generator._internal.build.build_report import BuildReportOfDicts
-from generator._internal.build.built_sites import NEVER_BUILT, BuiltSite, BuiltSites, built_site
-from generator._internal.build.digests import VillageDigest
-from generator._internal.build.find_changes import find_changed_villages, open_roots
-from generator._internal.build.jobs import (
+from generator._internal.builder import build_county
+from generator._internal.builder.build_lock import LOCK_TIMEOUT
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.build_report import BuildReportOfDicts
+from generator._internal.builder.built_sites import NEVER_BUILT, BuiltSite, BuiltSites, built_site
+from generator._internal.builder.digests import VillageDigest
+from generator._internal.builder.find_changes import find_changed_villages, open_roots
+from generator._internal.builder.jobs import (
     BlockedByPrivacy,
     BuildContext,
     BuildResult,
@@ -33,12 +33,12 @@ from generator._internal.build.jobs import (
     VillageJob,
     manifest_path,
 )
-from generator._internal.build.portal import build_portal
-from generator._internal.build.portal.page_groups import PageGroup, SiteTarget, write_changed_groups
-from generator._internal.build.portal.portal_context import PortalContext
-from generator._internal.build.village_builder import VillageBuilder
-from generator._internal.build.workers.executors import BuildExecutor, ProcessPool
-from generator._internal.build.write_output import FileStat, WriteResult, partial_files
+from generator._internal.builder.portal import build_portal
+from generator._internal.builder.portal.page_groups import PageGroup, SiteTarget, write_changed_groups
+from generator._internal.builder.portal.portal_context import PortalContext
+from generator._internal.builder.village_builder import VillageBuilder
+from generator._internal.builder.workers.executors import BuildExecutor, ProcessPool
+from generator._internal.builder.write_output import FileStat, WriteResult, partial_files
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.settings import Settings
 from generator._internal.model.finding import SetupError

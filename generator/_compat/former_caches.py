@@ -17,11 +17,11 @@ from typing import Any
 
 from generator._compat.former_dicts import other_file_leaks
 from generator._compat.former_timeline import logged_days, with_days
-from generator._internal.build.config_cache import LoadedConfig, read_config
-from generator._internal.build.find_changes import ContentRoot
-from generator._internal.build.jobs import manifest_path
-from generator._internal.build.village_output import manifest_at, matches_manifest
-from generator._internal.build.write_output import FileStat, file_stat
+from generator._internal.builder.config_cache import LoadedConfig, read_config
+from generator._internal.builder.find_changes import ContentRoot
+from generator._internal.builder.jobs import manifest_path
+from generator._internal.builder.village_output import manifest_at, matches_manifest
+from generator._internal.builder.write_output import FileStat, file_stat
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.git_log import GitLogItem, stream_commits
 from generator._internal.git.queries import (

@@ -9,9 +9,10 @@ from functools import lru_cache, wraps
 from inspect import signature
 from typing import Any
 
-from generator._internal.build import build_county, built_sites, scan_other_files
-from generator._internal.build.build_report import BuildReport, BuildReportOfDicts
-from generator._internal.build.summarise_village import obligation_details
+from generator._internal.audit.site import audit_boards, audit_site, audit_townships, correction_flags
+from generator._internal.builder import build_county, built_sites, scan_other_files
+from generator._internal.builder.build_report import BuildReport, BuildReportOfDicts
+from generator._internal.builder.summarise_village import obligation_details
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.commands.county import build, check
 from generator._internal.model.finding import Finding, Place, Severity
@@ -27,7 +28,6 @@ from generator._internal.reports.finding_json import FindingDict, finding_as_dic
 from generator._internal.reports.finding_store import FindingDicts, FindingStore
 from generator._internal.reports.village_summaries import SummaryCache, SummaryDetails, pack_summary
 from generator._internal.site import cached_parts
-from generator._internal.site.audit import audit_boards, audit_site, audit_townships, correction_flags
 from generator._internal.site.feeds import correction_feeds
 from generator._internal.site.households import household_comparison
 from generator._internal.site.households import households_page as households_page_module

@@ -5,7 +5,7 @@ from generator._internal.history.corrections.correction_kinds import CorrectionK
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.publication_log import LogKind
 from generator._internal.model.resource import RegisterKind
-from generator._internal.publish.server.server_health import Health
+from generator._internal.server.server_health import Health
 
 CORRECTION_CHANGED = CorrectionKind.CHANGED
 CORRECTION_MOVED = CorrectionKind.MOVED

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.bank.lines import Override
-from generator._internal.bank.reconcile import reconciliations
-from generator._internal.bank.sheets import sheets_of, sheets_text
-from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
+from generator._internal.audit.bank.lines import Override
+from generator._internal.audit.bank.reconcile import reconciliations
+from generator._internal.audit.bank.sheets import sheets_of, sheets_text
+from generator._internal.audit.flags.evidence.bank_statements import (
+    BankBalanceDiffers,
+    OnlyAtBank,
+    OnlyInLedger,
+)
 from generator._internal.model.flag import Flag
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import OPENING, Village

@@ -11,13 +11,17 @@ import openpyxl
 import pytest
 import xlwt
 
-from generator._internal.bank.lines import BankError, Override
-from generator._internal.bank.marks import reconciled_pages
-from generator._internal.bank.reconcile import reconciliations
-from generator._internal.bank.sheets import sheets_html, sheets_of, sheets_text
+from generator._internal.audit.bank.lines import BankError, Override
+from generator._internal.audit.bank.marks import reconciled_pages
+from generator._internal.audit.bank.reconcile import reconciliations
+from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
+from generator._internal.audit.flags.evidence.bank_statements import (
+    BankBalanceDiffers,
+    OnlyAtBank,
+    OnlyInLedger,
+)
+from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.checks.books.named_party import is_other_seller
-from generator._internal.flags.evidence.bank_statements import BankBalanceDiffers, OnlyAtBank, OnlyInLedger
-from generator._internal.flags.find_flags import village_flags
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
+from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written

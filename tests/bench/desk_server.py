@@ -18,12 +18,12 @@ from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import Person, with_person
 from generator._internal.desk.accounts.account import AccountRole
 from generator._internal.desk.admission.reviewer_lists import with_signer
-from generator._internal.desk.sync.review_signatures import SIGNERS
 from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.model.village import Village
 from generator._internal.programs.locked_keys import make_locked_key
-from generator._internal.publish.server.desk_service import DeskPaths
 from generator._internal.records.find_files import walk_county
+from generator._internal.server.desk_service import DeskPaths
+from generator._internal.server.push.review_signatures import SIGNERS
 from tests.bench.county import write_county
 from tests.support.browser.web_servers import free_port
 from tests.support.counties import changed

@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from generator._internal.build.portal.build_portal import AggregateCache
+from generator._internal.builder.portal.build_portal import AggregateCache
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.system.cache_database import open_database
 from tests.support.pages.summaries import packed

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build import village_builder
+from generator._internal.builder import village_builder
 from generator._internal.model.finding import SetupError
 from tests.support.build.light import LIGHT, build
 from tests.support.sample import copy_sample, tree

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.digests import config_digest
+from generator._internal.builder.digests import config_digest
 from tests.support.sample import ROOT, lean_sample
 
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
 from tests.support.build.furnished import furnished
 from tests.support.counties import AS_OF, changed
 from tests.support.git.recording import Records

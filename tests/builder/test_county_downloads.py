@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
 from generator._internal.model.manifest import read_manifest
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.verify.verify_site import verify_site

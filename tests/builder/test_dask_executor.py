@@ -13,11 +13,11 @@ from typing import Any
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
-from generator._internal.build.digests import config_digest
-from generator._internal.build.jobs import BuildContext
-from generator._internal.build.workers.dask_executor import DaskExecutor, brief_of, run_batch
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
+from generator._internal.builder.digests import config_digest
+from generator._internal.builder.jobs import BuildContext
+from generator._internal.builder.workers.dask_executor import DaskExecutor, brief_of, run_batch
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
 from tests.support.build.light import LIGHT
@@ -40,7 +40,7 @@ def preload(folder: Path, deed: str) -> list[str]:
     script = folder / "deed.py"
     script.write_text(
         "import os, time, pathlib\n"
-        "from generator._internal.build.village_builder import VillageBuilder\n"
+        "from generator._internal.builder.village_builder import VillageBuilder\n"
         "def instead(self, task, build=VillageBuilder.build):\n"
         "    if task.village.slug == 'shiqiao':\n"
         f"        {deed}\n"

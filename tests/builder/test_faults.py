@@ -158,7 +158,7 @@ def lock_held(root: Path) -> Iterator[subprocess.Popen[bytes]]:
     """Let another process hold the lock of the builds below ``root``."""
     program = (
         "import sys, time; from pathlib import Path; "
-        "from generator._internal.build.build_lock import build_lock\n"
+        "from generator._internal.builder.build_lock import build_lock\n"
         "with build_lock(Path(sys.argv[1])): print('held', flush=True); time.sleep(600)"
     )
     process = subprocess.Popen(

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build import find_changes
-from generator._internal.build.find_changes import ContentRoot
+from generator._internal.builder import find_changes
+from generator._internal.builder.find_changes import ContentRoot
 from generator._internal.git import run_git
 from generator._internal.git.queries import read_head_state
 from generator._internal.git.work_tree import index_digests

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.build.furnished import WRITTEN, pages
 from tests.support.once import made_once

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.workers.executors import ProcessPool
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.workers.executors import ProcessPool
 from generator._internal.system import file_stats
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, pages
 from tests.support.counties import AS_OF, ROOT, changed

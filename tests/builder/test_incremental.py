@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.records.find_files import list_files
 from generator._internal.system import file_stats
 from tests.support.build.light import build
@@ -127,8 +127,8 @@ def test_a_village_whose_stamps_are_the_same_is_not_read(small, monkeypatch):
     def refuse(*_args: object) -> None:
         raise AssertionError("read")
 
-    monkeypatch.setattr("generator._internal.build.village_builder.list_files", refuse)
-    monkeypatch.setattr("generator._internal.build.village_builder.village_digest", refuse)
+    monkeypatch.setattr("generator._internal.builder.village_builder.list_files", refuse)
+    monkeypatch.setattr("generator._internal.builder.village_builder.village_digest", refuse)
     report = build(small)
     assert (report.built, report.unchanged) == (0, 5)
 
@@ -156,7 +156,7 @@ def test_a_change_that_keeps_size_and_time_is_seen(small):
 def test_a_file_that_was_only_touched_is_read_once_more_and_nothing_is_built(small, monkeypatch):
     (small / LEDGER).touch()
     assert build(small).built == 0
-    monkeypatch.setattr("generator._internal.build.village_builder.list_files", None)
+    monkeypatch.setattr("generator._internal.builder.village_builder.list_files", None)
     report = build(small)
     assert (report.built, report.unchanged) == (0, 5)
 
@@ -170,7 +170,7 @@ def test_a_file_that_has_just_been_written_is_not_trusted_by_its_stat(small, mon
         read.append(village)
         return list_files(village, config)
 
-    monkeypatch.setattr("generator._internal.build.village_builder.list_files", listed)
+    monkeypatch.setattr("generator._internal.builder.village_builder.list_files", listed)
     assert build(small).built == 0
     assert len(read) >= 2
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.portal import page_groups
+from generator._internal.builder.portal import page_groups
 from generator._internal.site.parts import pagination
 from tests.support.build import furnished
 from tests.support.languages import speak

@@ -14,11 +14,11 @@ from typing import Any
 
 import pytest
 
-from generator._internal.build import build_county
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.built_sites import BuiltSite
-from generator._internal.build.config_cache import read_config
-from generator._internal.build.jobs import BuildContext, BuildResult, Result, VillageJob
+from generator._internal.builder import build_county
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.built_sites import BuiltSite
+from generator._internal.builder.config_cache import read_config
+from generator._internal.builder.jobs import BuildContext, BuildResult, Result, VillageJob
 from generator._internal.reports.county_check import check_county
 from generator._internal.reports.village_summaries import SummaryCache, VillageSummary
 from generator._internal.system import parallel_map

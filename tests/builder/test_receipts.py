@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build import digests
+from generator._internal.builder import digests
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
 from generator._internal.model.finding import SetupError

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 from pathlib import Path
 
-from generator._internal.build.posters.render_posters import open_posters
+from generator._internal.builder.posters.render_posters import open_posters
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.site.village.poster_page import resources_for
 from tests.support.pages.drawing import SmallCounty, ledger

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.counties import AS_OF, ROOT, changed
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.pages.answers import PROJECTS
 from tests.support.pages.drawing import LEDGER, SmallCounty
 

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from generator._internal.publish.server.outcome_health import holidays_reading
+from generator._internal.server.outcome_health import holidays_reading
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, sample_config, written
 

@@ -9,8 +9,8 @@ import pytest
 from generator._internal.commands.county.change_village import change_village as group
 from generator._internal.config.county_config import load_config
 from generator._internal.model.village import Village
-from generator._internal.publish.server.web_server import redirects_by_code
 from generator._internal.records.find_files import walk_county
+from generator._internal.server.web_server import redirects_by_code
 from generator._internal.site.village.related_villages import relatives_of
 from tests.support.cli import cunwu
 from tests.support.sample import tree

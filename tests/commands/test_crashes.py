@@ -45,7 +45,7 @@ def test_a_verb_that_does_not_finish_never_ends_with_one(monkeypatch, error, cod
     def fail(*arguments: object, **keywords: object) -> None:
         raise error
 
-    monkeypatch.setattr("generator._internal.build.build_county.run_build", fail)
+    monkeypatch.setattr("generator._internal.builder.build_county.run_build", fail)
 
     assert cunwu("build").returncode == code
 
@@ -96,7 +96,9 @@ def test_a_server_whose_guard_crashes_says_by_its_status_that_it_has_not_judged(
 
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):
     with monkeypatch.context() as patch:
-        patch.setattr("generator._internal.build.village_builder.VillageBuilder.build", lambda *given: 1 / 0)
+        patch.setattr(
+            "generator._internal.builder.village_builder.VillageBuilder.build", lambda *given: 1 / 0
+        )
         assert cunwu("build", "--workers", "1", cwd=small).returncode == 1
     assert (small / "build/state/crashed").exists()
 

@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.model.finding import SetupError
-from generator._internal.publish.server.nightly_job import NightlyJob
+from generator._internal.server.nightly_job import NightlyJob
 from tests.support.counties import county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.server_places import readable_place

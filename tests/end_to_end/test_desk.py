@@ -12,7 +12,7 @@ from random import Random
 import pytest
 from playwright.sync_api import Browser
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.formats.ocr.reader import VARIABLE, read_picture
 from tests.support.browser.browsing import DESK, PHONE
 from tests.support.browser.watched import Watched

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.reports.county_check import check_county
 from tests.support.cli import cunwu

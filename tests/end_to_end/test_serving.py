@@ -16,7 +16,7 @@ import pytest
 from click.testing import CliRunner
 from playwright.sync_api import Browser
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.site.mkdocs.site_menu import PASSING_ROBOTS
 from generator.cli import verbs

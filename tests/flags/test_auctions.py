@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.works.auction_ends import AuctionWithoutContract, LetToOther
-from generator._internal.flags.works.better_offers import LetBelowOffer
-from generator._internal.flags.works.tenders import BuilderNotWinner
+from generator._internal.audit.flags.works.auction_ends import AuctionWithoutContract, LetToOther
+from generator._internal.audit.flags.works.better_offers import LetBelowOffer
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import said
 from tests.support.flags.registers import table, tender

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.entries import booked, said
 
 BOUGHT = "2026-05-11,购音响,办公费,,12600,声达电器"

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.unbooked import ProjectPaymentNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.meetings.undecided import NoMeetingNamed
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.payments.receipts import NoReceipt
-from generator._internal.flags.works.tenders import BuilderNotWinner, StartBeforeTender
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import ProjectPaymentNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.meetings.undecided import NoMeetingNamed
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, StartBeforeTender
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said

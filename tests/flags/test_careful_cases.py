@@ -4,24 +4,28 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import (
+    FundNotBooked,
+    IncomeNotBooked,
+    ProjectPaymentNotBooked,
+)
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import CollectiveFieldArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner
 from generator._internal.checks.books.sameness import same_party
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.areas import CollectiveFieldArea
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.overruns import SettlementAboveContract
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import BuilderNotWinner
 from generator._internal.model.flag import NotCompared
 from tests.support.cli import cunwu
 from tests.support.counties import written

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
+from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.model.flag import Flag
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import fund, meeting, table

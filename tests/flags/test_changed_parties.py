@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.officers.changed_parties import PartyChanged
 from generator._internal.checks.books.named_party import persons_named
-from generator._internal.flags.officers.changed_parties import PartyChanged
 from generator._internal.model.flag import Flag, NotCompared
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import roster

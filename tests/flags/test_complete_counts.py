@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.lists.short_rates import RateBelowStandard, Standard
-from generator._internal.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.lists.short_rates import RateBelowStandard, Standard
+from generator._internal.audit.flags.payments.receipts import NoReceipt
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked
 from tests.support.flags.officers import roster

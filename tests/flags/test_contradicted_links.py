@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.meetings.undecided import NoMeetingNamed
-from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.income.overpaid import DebtDiffers
+from generator._internal.audit.flags.income.unbooked import (
+    FundNotBooked,
+    IncomeNotBooked,
+    ProjectPaymentNotBooked,
+)
+from generator._internal.audit.flags.meetings.undecided import NoMeetingNamed
+from generator._internal.audit.flags.payments.round_sums import RoundSum
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts, loan, meeting, project, table
 from tests.support.flags.officers import roster

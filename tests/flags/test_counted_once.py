@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DividendDiffers
-from generator._internal.flags.income.unbooked import CompensationNotBooked, FundNotBooked
+from generator._internal.audit.flags.income.overpaid import DividendDiffers
+from generator._internal.audit.flags.income.unbooked import CompensationNotBooked, FundNotBooked
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import said

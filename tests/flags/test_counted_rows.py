@@ -6,16 +6,20 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_log import parse_flag_log
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_log import parse_flag_log
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import (
+    FundNotBooked,
+    IncomeNotBooked,
+    ProjectPaymentNotBooked,
+)
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.round_sums import RoundSum
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts, dividend, fund, loan, project

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import meeting

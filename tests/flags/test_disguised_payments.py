@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.receipts import NoReceipt
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import said
 from tests.support.flags.officers import parties

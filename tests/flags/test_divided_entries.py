@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.meetings.undecided import NoMeetingNamed
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.audit.flags.meetings.undecided import NoMeetingNamed
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts, loan, project

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DividendDiffers
-from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.income.overpaid import DividendDiffers
+from generator._internal.audit.flags.payments.round_sums import RoundSum
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import dividend, meeting

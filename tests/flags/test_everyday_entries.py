@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.payments.receipts import NoReceipt
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties

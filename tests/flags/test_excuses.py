@@ -6,14 +6,14 @@ from datetime import date
 
 import pytest
 
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import ProjectPaymentNotBooked
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.checks.books.decisions import decision_of
 from generator._internal.checks.books.phrases.named_months import months_named
-from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import ProjectPaymentNotBooked
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import loan, pay, project

@@ -4,27 +4,27 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.evidence.captions import may_be_bill
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.other_hands import names_other_hands
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.areas import GrowingArea
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.officers.taken_money import HandlerApproves
-from generator._internal.flags.payments.cash import CashAboveLimit
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.overruns import SettlementAboveContract
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+from generator._internal.audit.flags.evidence.captions import may_be_bill
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.other_hands import names_other_hands
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import GrowingArea
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves
+from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.officers.extra_months import ExtraMonthsPaid
+from generator._internal.audit.flags.officers.extra_months import ExtraMonthsPaid
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import said
 from tests.support.flags.registers import table

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.payments.round_sums import RoundSum
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said

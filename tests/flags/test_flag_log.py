@@ -8,7 +8,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.flags.flag_log import FlagLogError, Step, StepKind, parse_flag_log, with_step
+from generator._internal.audit.flags.flag_log import FlagLogError, Step, StepKind, parse_flag_log, with_step
 from generator._internal.model.flag import Flag, FlaggedRow
 
 ROW = FlaggedRow("xi", "finance", "2026-03", "finance/2026-03.csv", 3, "002", "财务收支", "row")

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves
 from generator._internal.checks.books.named_party import is_shown_seller, may_be
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.other_payees import PaidToOther
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.officers.taken_money import HandlerApproves
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts, loan, meeting, project

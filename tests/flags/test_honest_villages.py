@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.flags.find_flags import county_flags, village_flags
+from generator._internal.audit.flags.find_flags import county_flags, village_flags
 from tests.support.flags.honest import honest_books
 
 

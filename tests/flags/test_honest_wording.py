@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.round_sums import RoundSum
 from tests.support.flags import money_tables as tables
 from tests.support.flags.books import books_of, ledger, raised
 

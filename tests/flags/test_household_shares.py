@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.unbooked import CompensationNotBooked
+from generator._internal.audit.flags.income.unbooked import CompensationNotBooked
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import compensation, table

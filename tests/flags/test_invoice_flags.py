@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.flags.evidence import invoices as rules
-from generator._internal.flags.evidence.overused_invoices import InvoiceOverused
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.payments.receipts import ReceiptTwice
+from generator._internal.audit.flags.evidence import invoices as rules
+from generator._internal.audit.flags.evidence.overused_invoices import InvoiceOverused
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.payments.receipts import ReceiptTwice
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import NotCompared
 from generator._internal.records.invoice_file import invoice_content

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import red_flags_of, village_flags
+from generator._internal.audit.flags.income.linked import all_links
+from generator._internal.audit.flags.items_read import PAID, RECEIVED, items_read
+from generator._internal.audit.flags.payments.receipts import ReceiptTwice
+from generator._internal.audit.flags.red_flag import CountyRedFlag
 from generator._internal.checks.books.officers import OFFICER_ITEMS
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.check_village import check_village
-from generator._internal.flags.find_flags import red_flags_of, village_flags
-from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.items_read import PAID, RECEIVED, items_read
-from generator._internal.flags.payments.receipts import ReceiptTwice
-from generator._internal.flags.red_flag import CountyRedFlag
 from generator._internal.model.finding import Finding, Place, Severity
 from tests.support.counties import sample_packages
 from tests.support.flags.books import books_of, ledger

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.lists.votes import VotesOutOfSight
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.lists.votes import VotesOutOfSight
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.split_works import SplitWorks
 from tests.support.counties import ROOT
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said

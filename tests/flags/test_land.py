@@ -6,9 +6,9 @@ import pickle
 
 import pytest
 
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.model.flag import NotCompared
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.registers import meeting, table

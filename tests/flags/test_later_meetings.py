@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table

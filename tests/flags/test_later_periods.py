@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_log import read_flag_log
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_log import read_flag_log
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.site.visits import next_visits
+from generator._internal.audit.site.worklist import examine, gather_worklist
 from generator._internal.model.flag import NotCompared
 from generator._internal.records.find_files import County
-from generator._internal.site.audit.visits import next_visits
-from generator._internal.site.audit.worklist import examine, gather_worklist
 from tests.support.flags import money_tables
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
 from tests.support.flags.officers import parties, roster

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
 from tests.support.flags import money_tables as tables
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import said

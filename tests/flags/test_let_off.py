@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.areas import GrowingArea
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.flags.payments.round_sums import RoundSum
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import GrowingArea
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table
 

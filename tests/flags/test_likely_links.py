@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import county_flags, village_flags
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.registry import RED_FLAGS
+from generator._internal.audit.flags.find_flags import county_flags, village_flags
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.registry import RED_FLAGS
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import compensation, contracts, loan, project, table

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.lists.short_rates import RateBelowStandard, Standard
-from generator._internal.flags.lists.votes import VotesOutOfSight
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.lists.short_rates import RateBelowStandard, Standard
+from generator._internal.audit.flags.lists.votes import VotesOutOfSight
 from generator._internal.model.flag import NotCompared
 from tests.support.counties import ROOT
 from tests.support.flags.books import books_of, raised

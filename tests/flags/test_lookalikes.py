@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import (
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import (
     CompensationNotBooked,
     IncomeNotBooked,
     ProjectPaymentNotBooked,
 )
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.works.better_offers import BetterOfferLost, LetBelowOffer
-from generator._internal.flags.works.overruns import ContractAboveOffer
-from generator._internal.flags.works.tenders import SoleValidOffer
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.works.better_offers import BetterOfferLost, LetBelowOffer
+from generator._internal.audit.flags.works.overruns import ContractAboveOffer
+from generator._internal.audit.flags.works.tenders import SoleValidOffer
 from tests.support.flags import money_tables as tables
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import DebtDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
-from generator._internal.flags.officers.own_interest import OfficerTenant
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import FundNotBooked, IncomeNotBooked
+from generator._internal.audit.flags.officers.own_interest import OfficerTenant
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts, fund, loan, meeting, project

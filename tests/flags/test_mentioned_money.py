@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.unbooked import CompensationNotBooked, FundNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers
+from generator._internal.audit.flags.income.unbooked import CompensationNotBooked, FundNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
 from tests.support.flags.books import raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation, contracts, dividend, loan, meeting, table

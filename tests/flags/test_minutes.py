@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 
 import generator
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.land.cheap_leases import LowRent
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
-from generator._internal.flags.payments.round_sums import RoundSum
-from generator._internal.flags.works.overruns import SettlementAboveContract
-from generator._internal.flags.works.tenders import SoleValidOffer
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.land.cheap_leases import LowRent
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.works.tenders import SoleValidOffer
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import project
@@ -128,7 +128,7 @@ def test_minutes_on_welfare_are_quoted_without_a_name_and_a_duty_is_no_declarati
 
 
 def test_no_red_flag_reads_the_minutes_past_the_functions_that_keep_each_reading():
-    sources = (Path(generator.__file__).parent / "_internal/flags").rglob("*.py")
+    sources = (Path(generator.__file__).parent / "_internal/audit/flags").rglob("*.py")
     assert [path.name for path in sources if "meetings_of" in path.read_text(encoding="utf-8")] == []
 
 

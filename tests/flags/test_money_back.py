@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import DebtDiffers
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.transfers import TransferUnmatched
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.overpaid import DebtDiffers
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.transfers import TransferUnmatched
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said

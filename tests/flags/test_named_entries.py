@@ -7,12 +7,12 @@ from decimal import Decimal
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.payments.likeness import marked_apart
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
 from generator._internal.checks.books.reversals import reversals_in
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.payments.likeness import marked_apart
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import contracts

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.areas import CollectiveFieldArea
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.receipts import NoReceipt
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.tenders import SoleValidOffer
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import CollectiveFieldArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.tenders import SoleValidOffer
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import roster

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.receipts import NoReceipt
-from generator._internal.flags.works.better_offers import BetterOfferLost
-from generator._internal.flags.works.overruns import SettlementAboveContract
-from generator._internal.flags.works.tenders import StartBeforeTender
+from generator._internal.audit.flags.income.overpaid import DebtDiffers
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.works.better_offers import BetterOfferLost
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import parties, roster

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from generator._internal.checks.books.decisions import DecisionState, decision_of
 from generator._internal.checks.books.stated_sums import PAID_ELSEWHERE
 from generator._internal.checks.books.wording import places_of
-from generator._internal.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of, ledger
 
 OPEN = ("预支 尚未报销", "预支（未报账）", "借款（未还）", "借款未归还", "暂借 月底归还", "借支（免利息）")

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers, ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer
 from generator._internal.checks.books.resolutions import said_on
-from generator._internal.flags.income.other_payees import PaidToOther
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers, ProjectOverpaid
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.works.overruns import SettlementAboveContract
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer
 from generator._internal.model.flag import Flag
 from tests.support.flags import money_tables
 from tests.support.flags.books import books_of, ledger

@@ -6,10 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare, OfficerTenant
-from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
-from generator._internal.flags.red_flag import RedFlag
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.officers.own_interest import (
+    OfficerBuilder,
+    OfficerOnWelfare,
+    OfficerTenant,
+)
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import DIRECTOR, LEADER, parties, roster

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.other_payees import PaidToOther
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import (
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import (
     CompensationNotBooked,
     IncomeNotBooked,
     ProjectPaymentNotBooked,
 )
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.works.overruns import SettlementAboveContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.works.overruns import SettlementAboveContract
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import (
     compensation,

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.split_works import SplitWorks
 from generator._internal.checks.books.sameness import Sameness, party_groups, sameness
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.split_works import SplitWorks
 from generator._internal.model.flag import NotCompared
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties, roster

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DividendDiffers
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import CompensationNotBooked, FundNotBooked, IncomeNotBooked
+from generator._internal.audit.flags.income.overpaid import DividendDiffers
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import (
+    CompensationNotBooked,
+    FundNotBooked,
+    IncomeNotBooked,
+)
 from generator._internal.model.flag import NotCompared
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import compensation, contracts, dividend, fund, pay

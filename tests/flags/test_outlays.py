@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import meeting
 

@@ -8,9 +8,9 @@ from random import Random
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import fund, pay, project
 from tests.support.flags.officers import roster

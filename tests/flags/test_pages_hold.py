@@ -7,31 +7,31 @@ from datetime import date
 
 import pytest
 
-from generator._internal.checks.books.village_books import Books
-from generator._internal.flags.find_flags import county_flags, village_flags
-from generator._internal.flags.income.overpaid import (
+from generator._internal.audit.flags.find_flags import county_flags, village_flags
+from generator._internal.audit.flags.income.overpaid import (
     DebtDiffers,
     DividendDiffers,
     ProjectOverpaid,
 )
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.areas import LargeArea
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.meetings.undecided import (
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import LargeArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.meetings.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.payments.cash import CashAboveLimit
-from generator._internal.flags.payments.perks import FestivalPayouts
-from generator._internal.flags.payments.shared_payees import SharedPayee
-from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
-from generator._internal.flags.works.tenders import BuilderNotWinner
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.perks import FestivalPayouts
+from generator._internal.audit.flags.payments.shared_payees import SharedPayee
+from generator._internal.audit.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner
+from generator._internal.checks.books.village_books import Books
 from generator._internal.model.flag import Flag
 from tests.support.flags import money_tables
 from tests.support.flags.books import books_of, ledger

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import DebtDiffers, DividendDiffers
-from generator._internal.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.income.overpaid import DebtDiffers, DividendDiffers
+from generator._internal.audit.flags.income.pay import PayAboveTable
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import dividend, pay, table

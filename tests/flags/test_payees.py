@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.other_payees import PaidToOther
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.round_sums import RoundSum
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation, contracts, meeting, project
 

@@ -7,14 +7,14 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.flags.payments.cash import CashAboveLimit
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.flags.payments.round_sums import RoundSum
-from generator._internal.flags.payments.shared_payees import SharedPayee
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.payments.shared_payees import SharedPayee
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.model.flag import Flag, NotCompared
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties, roster

@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.meetings.undecided import NoMeetingNamed
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.repeats import PaidTwice
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.meetings.undecided import NoMeetingNamed
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.repeats import PaidTwice
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.registers import meeting
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import FundNotBooked
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
+from generator._internal.audit.flags.officers.own_interest import OfficerTenant
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import StartBeforeTender
 from generator._internal.checks.books.wording import places_of, subject_of
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.unbooked import FundNotBooked
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter, NoMeetingNamed
-from generator._internal.flags.officers.own_interest import OfficerTenant
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import StartBeforeTender
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import fund, project

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.lists.areas import GrowingArea
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
-from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
-from generator._internal.flags.payments.shared_payees import SharedPayee
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.lists.areas import GrowingArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerOnWelfare
+from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.shared_payees import SharedPayee
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import said
 from tests.support.flags.officers import roster

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.overpaid import ProjectOverpaid
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.lists.areas import CollectiveFieldArea
-from generator._internal.flags.officers.own_interest import OfficerTenant
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.payments.receipts import NoReceipt, ReceiptTwice
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.payments.split_spending import SplitSpending
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import BuilderNotWinner, StartBeforeTender
+from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.lists.areas import CollectiveFieldArea
+from generator._internal.audit.flags.officers.own_interest import OfficerTenant
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, StartBeforeTender
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import contracts

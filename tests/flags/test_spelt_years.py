@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
 from generator._internal.checks.books.other_money import years_in
-from generator._internal.flags.income.unbooked import IncomeNotBooked
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import contracts
 

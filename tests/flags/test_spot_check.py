@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from generator._internal.audit.flags.corrections.changed_records import LateCorrection
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_report import FlagReport
+from generator._internal.audit.flags.read_flags import read_flags
+from generator._internal.audit.flags.spot_check import spot_check
 from generator._internal.config.county_config import load_config
-from generator._internal.flags.corrections.changed_records import LateCorrection
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_report import FlagReport
-from generator._internal.flags.read_flags import read_flags
-from generator._internal.flags.spot_check import spot_check
 from generator._internal.records.find_files import walk_county
 from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import pay, project

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.lists.areas import LargeArea
-from generator._internal.flags.lists.short_rates import RateBelowStandard, Standard
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import FestivalPayouts
-from generator._internal.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.lists.areas import LargeArea
+from generator._internal.audit.flags.lists.short_rates import RateBelowStandard, Standard
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import roster

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.perks import Hospitality
-from generator._internal.flags.red_flag import title_of_rows
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.red_flag import title_of_rows
 from generator._internal.model.flag import Flag, in_file_order
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.lists.areas import LargeArea
-from generator._internal.flags.officers.own_interest import OfficerBuilder
-from generator._internal.flags.payments.cash import CashAboveLimit
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.lists.areas import LargeArea
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder
+from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import roster

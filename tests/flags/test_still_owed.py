@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_log import Step, StepKind, parse_flag_log, with_step
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_log import Step, StepKind, parse_flag_log, with_step
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import AS_OF, books_of, ledger
 from tests.support.flags.entries import booked, said

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.flags.income.linked import all_links
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
+from generator._internal.audit.flags.registry import RED_FLAGS
 from generator._internal.checks.books.village_books import Books
-from generator._internal.flags.income.linked import all_links
-from generator._internal.flags.income.unbooked import IncomeNotBooked
-from generator._internal.flags.registry import RED_FLAGS
 from generator._internal.model.flag import Flag, NotCompared
 from generator._internal.site.village.period.table_warnings import public_warnings
 from tests.support.flags.books import books_of, ledger, raised

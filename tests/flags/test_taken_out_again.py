@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.unbooked import FundNotBooked, IncomeNotBooked
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.unbooked import FundNotBooked, IncomeNotBooked
 from generator._internal.model.flag import Flag
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation, contracts, fund

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.unbooked import CompensationNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.payments.perks import FestivalPayouts
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.works.tenders import SoleValidOffer
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.unbooked import CompensationNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.payments.perks import FestivalPayouts
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.works.tenders import SoleValidOffer
 from tests.support.flags.books import books_of
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import compensation

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator._internal.flags.payments.transfers import TransferUnmatched
+from generator._internal.audit.flags.payments.transfers import TransferUnmatched
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties

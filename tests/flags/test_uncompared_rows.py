@@ -6,12 +6,12 @@ from datetime import date
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income import unbooked
-from generator._internal.flags.income.overpaid import DebtDiffers
-from generator._internal.flags.income.pay import PayAboveTable
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.works.tenders import BuilderNotWinner
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income import unbooked
+from generator._internal.audit.flags.income.overpaid import DebtDiffers
+from generator._internal.audit.flags.income.pay import PayAboveTable
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner
 from tests.support.flags import money_tables
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said

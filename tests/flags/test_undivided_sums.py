@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.money_tables import project

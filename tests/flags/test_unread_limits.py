@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import meeting, table

@@ -7,10 +7,10 @@ from decimal import Decimal
 
 import pytest
 
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_log import FlagLog, FlagState, Step, StepKind
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.checks.books.phrases.written_sums import sums_in
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_log import FlagLog, FlagState, Step, StepKind
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import project

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.flag_log import Step, StepKind, parse_flag_log, with_step
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.officers.taken_money import OfficerDebtor
-from generator._internal.flags.payments.open_advances import OpenAdvance
-from generator._internal.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.flag_log import Step, StepKind, parse_flag_log, with_step
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from tests.support.flags.books import AS_OF
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import meeting

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.find_flags import village_flags
-from generator._internal.flags.income.other_payees import PaidToOther
-from generator._internal.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.entries import booked, said
 from tests.support.flags.money_tables import project

@@ -7,11 +7,15 @@ from decimal import Decimal
 
 import pytest
 
+from generator._internal.audit.flags.evidence.invoices import (
+    InvoiceLate,
+    InvoiceOtherBuyer,
+    InvoiceOtherSeller,
+)
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.officers.own_interest import OfficerOnWelfare
 from generator._internal.checks.books.named_party import is_another, may_be
 from generator._internal.checks.books.phrases.own_bodies import is_of_other_kind
-from generator._internal.flags.evidence.invoices import InvoiceLate, InvoiceOtherBuyer, InvoiceOtherSeller
-from generator._internal.flags.lists.listed_twice import ListedTwice
-from generator._internal.flags.officers.own_interest import OfficerOnWelfare
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import Flag
 from generator._internal.records.invoice_file import invoice_content

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.checks.books.wording import places_of, subject_of
-from generator._internal.flags.land.missing_contracts import LetWithoutContract
-from generator._internal.flags.meetings.undecided import MeetingOnOtherMatter
-from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties

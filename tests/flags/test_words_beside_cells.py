@@ -4,21 +4,21 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.income.unbooked import FundNotBooked
-from generator._internal.flags.land.cheap_leases import LongCheapLease, LowRent
-from generator._internal.flags.land.unpaid_rent import UnpaidRent
-from generator._internal.flags.meetings.undecided import (
+from generator._internal.audit.flags.income.unbooked import FundNotBooked
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.meetings.undecided import (
     MeetingNotOnRecord,
     MeetingOnOtherMatter,
     NoMeetingNamed,
 )
-from generator._internal.flags.officers.head_count import MoreOfficersPaid
-from generator._internal.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.flags.officers.taken_money import HandlerApproves, OfficerDebtor
-from generator._internal.flags.payments.receipts import NoReceipt
-from generator._internal.flags.payments.repeats import PaidAgain
-from generator._internal.flags.works.auction_ends import LetToOther
-from generator._internal.flags.works.tenders import BuilderNotWinner
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerTenant
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.audit.flags.payments.receipts import NoReceipt
+from generator._internal.audit.flags.payments.repeats import PaidAgain
+from generator._internal.audit.flags.works.auction_ends import LetToOther
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.entries import booked, said
 from tests.support.flags.officers import roster

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.flags.payments.shared_payees import SharedPayee
-from generator._internal.flags.works.better_offers import BetterOfferLost
-from generator._internal.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
-from generator._internal.flags.works.split_works import SplitWorks
-from generator._internal.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+from generator._internal.audit.flags.payments.shared_payees import SharedPayee
+from generator._internal.audit.flags.works.better_offers import BetterOfferLost
+from generator._internal.audit.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, raised
 from tests.support.flags.entries import said

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.publish.server.desk_service import DeskPaths, DeskService
+from generator._internal.server.desk_service import DeskPaths, DeskService
 from tests.support.browser.web_servers import free_port, nginx
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD

@@ -260,7 +260,7 @@ def test_a_county_without_a_private_root_takes_no_list_of_persons(root):
 
 
 def _all_text(report: ImportReport) -> str:
-    from generator._internal.commands.clerk.import_report import report_facts, report_lines
+    from generator._internal.importer.reports.import_report import report_facts, report_lines
 
     return json.dumps(report_facts(report), ensure_ascii=False) + "\n".join(
         report_lines(report, is_dry=False)

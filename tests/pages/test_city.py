@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
+from generator._internal.audit.site.audit_townships import FIRST
 from generator._internal.model.site import Site
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import VillageSummary
-from generator._internal.site.audit.audit_townships import FIRST
 from generator._internal.site.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
 from generator._internal.site.parts.pinyin import spelling
 from generator._internal.site.portal.portal_site import portal_site

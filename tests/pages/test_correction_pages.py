@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.site.correction_flags import correction_facts, flag_rules
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import CorrectionHistory
 from generator._internal.history.history_index import read_timeline
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.site.audit.correction_flags import correction_facts, flag_rules
 from generator._internal.site.village.correction_pages import corrections_url
 from generator._internal.site.village_data import village_data
 from tests.support.git.recording import Records

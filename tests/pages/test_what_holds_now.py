@@ -9,7 +9,7 @@ from datetime import date, timedelta
 import pytest
 import yaml
 
-from generator._internal.build.summarise_village import summary_details
+from generator._internal.builder.summarise_village import summary_details
 from generator._internal.config.county_config import load_config
 from generator._internal.model.village import Township
 from generator._internal.site.answers.village_answers import item_answers, resource_answers, village_answers

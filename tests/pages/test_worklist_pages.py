@@ -8,17 +8,24 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.flags.find_flags import VillageFlags, red_flags_of
-from generator._internal.flags.flag_log import FlagLog, GoneFlag, Step, StepKind, parse_flag_log, with_step
-from generator._internal.flags.lot_seed import lot_seed
-from generator._internal.flags.spot_check import SpotCheck
+from generator._internal.audit.flags.find_flags import VillageFlags, red_flags_of
+from generator._internal.audit.flags.flag_log import (
+    FlagLog,
+    GoneFlag,
+    Step,
+    StepKind,
+    parse_flag_log,
+    with_step,
+)
+from generator._internal.audit.flags.lot_seed import lot_seed
+from generator._internal.audit.flags.spot_check import SpotCheck
+from generator._internal.audit.site.visits import next_visits
+from generator._internal.audit.site.worklist import ExaminedVillage, Worklist, gather_worklist
+from generator._internal.audit.site.worklist_addresses import Addresses, Selection
+from generator._internal.audit.site.worklist_pages import WorklistPages
 from generator._internal.model.flag import Flag, FlaggedRow, NotCompared
 from generator._internal.model.village import Township, Village
 from generator._internal.records.find_files import County
-from generator._internal.site.audit.visits import next_visits
-from generator._internal.site.audit.worklist import ExaminedVillage, Worklist, gather_worklist
-from generator._internal.site.audit.worklist_addresses import Addresses, Selection
-from generator._internal.site.audit.worklist_pages import WorklistPages
 from generator._internal.site.renderer import TEMPLATES, Renderer
 from tests.support.counties import sample_config
 from tests.support.git.repositories import Repo, left_alone

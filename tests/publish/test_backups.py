@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.backups.make_backup import make_backup
-from generator._internal.publish.server.server_state import read_state
+from generator._internal.server.backups.make_backup import make_backup
+from generator._internal.server.server_state import read_state
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.backed_up import BackedUp, running_server, server_with_lists

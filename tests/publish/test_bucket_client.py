@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.auditor.verify import verify
 from generator._internal.commands.server.publish import publish
 from generator._internal.model.finding import SetupError

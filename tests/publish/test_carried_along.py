@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.desk.submissions.submission_service import SubmissionService
-from generator._internal.publish.server.nightly_job import NightlyJob
+from generator._internal.server.nightly_job import NightlyJob
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.publish.office import LIST, LISTED, MONTH, PERSONS, WHERE, Office, append, commit, git

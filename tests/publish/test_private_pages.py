@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator.cli import verbs
 from tests.support.counties import ROOT, county_at, lean

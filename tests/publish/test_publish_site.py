@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.git.purge.purge_record import PurgeRecord, write_record
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.model.finding import Finding, SetupError

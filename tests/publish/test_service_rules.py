@@ -14,7 +14,7 @@ from generator._internal.programs.rfc3161 import query_for, verify_timestamp
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.mirrors.bucket_client import Bucket
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
-from generator._internal.publish.server.web_server import ServerOptions, caddy_config, nginx_config
+from generator._internal.server.web_server import ServerOptions, caddy_config, nginx_config
 from tests.support.publish.authority import Authority
 from tests.support.publish.buckets import Store
 from tests.support.publish.line import Line

@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
-from generator._internal.build.workers.dask_executor import DaskExecutor
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
+from generator._internal.builder.workers.dask_executor import DaskExecutor
 from generator._internal.commands.county.build import build
 from generator._internal.commands.server.publish import publish
 from generator._internal.config.county_config import load_config
@@ -22,7 +22,7 @@ from generator._internal.publish.mirrors.sync_bucket import INDEX
 from generator._internal.publish.mirrors.upload_staging import StagingUploader
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.publish.server.web_server import temporary_lists, temporary_pages_pattern
+from generator._internal.server.web_server import temporary_lists, temporary_pages_pattern
 from tests.support.clusters import Cluster
 from tests.support.publish.buckets import Store
 from tests.support.sample import AS_OF, lean_sample

@@ -10,9 +10,9 @@ import pytest
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import manifest_of
 from generator._internal.model.site import File
-from generator._internal.publish.server.web_server import ServerOptions, nginx_config
 from generator._internal.publish.verify.verify_site import verify_site
 from generator._internal.publish.verify.web_reader import WebReader
+from generator._internal.server.web_server import ServerOptions, nginx_config
 from tests.support.browser.web_servers import free_port, nginx
 from tests.support.web_answers import Answer, answering
 

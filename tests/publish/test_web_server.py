@@ -10,7 +10,7 @@ from click.testing import CliRunner
 
 from generator._internal.model.finding import SetupError
 from generator._internal.model.village import Village
-from generator._internal.publish.server.web_server import (
+from generator._internal.server.web_server import (
     ServerOptions,
     nginx_config,
     redirects_by_code,

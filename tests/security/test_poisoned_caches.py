@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.build.build_county import BuildPaths
-from generator._internal.build.config_cache import cached_config
-from generator._internal.build.write_output import require_own_output, write_files
+from generator._internal.builder.build_county import BuildPaths
+from generator._internal.builder.config_cache import cached_config
+from generator._internal.builder.write_output import require_own_output, write_files
 from generator._internal.model.finding import SetupError
 from generator._internal.system.cache_database import open_database
 from tests.support.counties import county_at, written

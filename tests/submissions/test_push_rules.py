@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.sync.push_rules import check_push, has_rules
 from generator._internal.git.purge.purge_record import PurgeRecord, write_record
 from generator._internal.git.ssh_signatures import find_signer
+from generator._internal.server.push.push_rules import check_push, has_rules
 from tests.support.git.repositories import Repo, allow, make_key
 
 COUNTY = 'county: {name: 示范县, code: "999900000000"}\ncontent: content\n'
@@ -424,7 +424,7 @@ def test_a_push_is_checked_before_it_is_taken(repo: Repo, tmp_path: Path):
     hook = bare / "hooks" / "pre-receive"
     program = (
         "import sys; from pathlib import Path; "
-        "from generator._internal.desk.sync.push_rules import check_push\n"
+        "from generator._internal.server.push.push_rules import check_push\n"
         "old, new, _ref = sys.stdin.read().split()\n"
         "found = check_push(Path('.').resolve(), old, new, 'qingshi')\n"
         "sys.exit(' '.join(f.code for f in found))"

@@ -10,8 +10,8 @@ import pytest
 from generator._internal.config.people import load_staff
 from generator._internal.desk.admission.admission_request import AdmissionRequest
 from generator._internal.desk.submissions.submission_service import GitRefusedError
-from generator._internal.desk.sync.push_rules import check_push
 from generator._internal.git.remote.catch_up import catch_up
+from generator._internal.server.push.push_rules import check_push
 from tests.support.cli import cunwu
 from tests.support.desk import county as counties
 from tests.support.desk.cheap_keys import cheap_keys

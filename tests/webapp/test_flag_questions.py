@@ -7,9 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.desk.web.flags.village_questions import is_for_village, may_name_others
-from generator._internal.flags.find_flags import red_flags_of
-from generator._internal.flags.flag_log import (
+from generator._internal.audit.flags.find_flags import red_flags_of
+from generator._internal.audit.flags.flag_log import (
     FlagState,
     FlagStatus,
     Step,
@@ -17,7 +16,8 @@ from generator._internal.flags.flag_log import (
     parse_flag_log,
     with_step,
 )
-from generator._internal.site.audit.worklist import Question
+from generator._internal.audit.site.worklist import Question
+from generator._internal.desk.web.flags.village_questions import is_for_village, may_name_others
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import NOW, Clerk, Page, git

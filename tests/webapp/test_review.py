@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Page, hand_in, ledger, waiting, work_of
 from tests.support.desk.receipts import attach

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.people import load_staff, without_person
-from generator._internal.desk.sync.push_rules import check_push
 from generator._internal.desk.web.county.supervisor_keys import new_key, retire_unused_keys
+from generator._internal.server.push.push_rules import check_push
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, TARGET, git, hand_in, ledger, waiting

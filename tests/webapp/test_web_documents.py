@@ -10,7 +10,7 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields

@@ -13,7 +13,7 @@ from PIL import Image
 from pypdf import PdfReader, PdfWriter
 from pypdf.annotations import Rectangle
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.desk.web.review.clerk_reminders import reminder_notes
 from generator._internal.importer.receipts.attach_receipts import (
     FILE_LIMIT,

@@ -6,7 +6,7 @@ import re
 from io import BytesIO
 from pathlib import Path
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.desk.submissions.submission_service import SubmissionStatus
 from tests.support.desk.clerks import (
     EXPENSE,

@@ -10,6 +10,8 @@ from datetime import date
 from pathlib import Path
 from typing import Protocol
 
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -18,8 +20,6 @@ from generator._internal.exports.export_rows import Row, log_rows, village_data_
 from generator._internal.exports.export_tables import TABLES, ExportTable, fixed_tables, item_tables
 from generator._internal.exports.parquet_export import ParquetWriter
 from generator._internal.exports.sqlite_export import SqliteWriter
-from generator._internal.flags.payments.round_sums import RoundSum
-from generator._internal.flags.payments.split_spending import SplitSpending
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.history.corrections.published_corrections import with_log
 from generator._internal.history.history_index import read_timeline

@@ -39,8 +39,10 @@ from generator._internal.site.templating.template_sandbox import cache_for, envi
 TEMPLATES = Path(__file__).parent / "templates"
 _FOLDERS = (
     TEMPLATES,
-    *(TEMPLATES.parent / name for name in ("village", "portal", "search", "households", "audit", "year")),
+    *(TEMPLATES.parent / name for name in ("village", "portal", "search", "households", "year")),
     *(TEMPLATES.parent / name for name in ("entitlement", "guides")),
+    # A county's template may name any of the package's, the audit site's too.
+    TEMPLATES.parents[1] / "audit" / "site",
 )
 # A file may use the macros of those before it.
 _MACROS = {

@@ -7,8 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
 from tests.support.counties import AS_OF, ROOT, county_at, lean
 from tests.support.sample import tree
 

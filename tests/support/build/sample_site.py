@@ -7,8 +7,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from generator._internal.build.build_county import BuildPaths, run_build
-from generator._internal.build.build_report import BuildReport
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.build_report import BuildReport
 from tests.support.sample import AS_OF, copy_sample
 
 DATA = Path(__file__).parents[2] / "end_to_end" / "data"

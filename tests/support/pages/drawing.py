@@ -8,6 +8,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from generator._internal.audit.site.audit_site import audit_plan
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
@@ -16,7 +17,6 @@ from generator._internal.git.queries import NO_VERSIONS, LastCommits
 from generator._internal.model.site import Page, Site
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.site.audit.audit_site import audit_plan
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.village_site import village_site
 from generator._internal.site.village_data import VillageData, village_data

@@ -6,7 +6,7 @@ import json
 from datetime import date, timedelta
 from typing import Any
 
-from generator._internal.build.summarise_village import obligation_details
+from generator._internal.builder.summarise_village import obligation_details
 from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_summary
 from generator._internal.site.village_data import VillageData

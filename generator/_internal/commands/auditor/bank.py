@@ -12,12 +12,12 @@ from typing import Any, TypeVar
 
 import click
 
-from generator._internal.bank.bank_change import BankChange, bank_folder, change_with, explain_line
-from generator._internal.bank.bank_files import Explanation
-from generator._internal.bank.lines import BankError, Override
-from generator._internal.bank.marks import standing_marks
-from generator._internal.bank.reconcile import Reconciliation, reconciliations
-from generator._internal.bank.sheets import sheets_html, sheets_of, sheets_text
+from generator._internal.audit.bank.bank_change import BankChange, bank_folder, change_with, explain_line
+from generator._internal.audit.bank.bank_files import Explanation
+from generator._internal.audit.bank.lines import BankError, Override
+from generator._internal.audit.bank.marks import standing_marks
+from generator._internal.audit.bank.reconcile import Reconciliation, reconciliations
+from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.check_village import check_village
 from generator._internal.commands.arguments import resolve_period, resolve_village
@@ -179,7 +179,7 @@ def explain(reference: str, text: str, village: str, root: Path, as_of: date | N
 @click.option("--as", "user", required=True, help=N_("推送人"))
 def guard(root: Path, user: str) -> None:
     """Exit 1 if ``user`` may not push the lists' paths on standard input; ``root`` holds the records."""
-    from generator._internal.desk.sync.push_rules import forbidden_evidence
+    from generator._internal.server.push.push_rules import forbidden_evidence
 
     if forbidden_evidence(root, user, sys.stdin.read().splitlines()):
         raise SystemExit(1)

@@ -11,7 +11,17 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.config_cache import copied_histories
+from generator._internal.audit.flags.flag_log import (
+    FlagLogError,
+    Step,
+    StepKind,
+    log_path,
+    read_flag_log,
+    with_step,
+)
+from generator._internal.audit.flags.flag_report import FlagReport
+from generator._internal.audit.flags.read_flags import CountyFlags, read_flags
+from generator._internal.builder.config_cache import copied_histories
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.commands.arguments import resolve_period, resolve_village
 from generator._internal.commands.common_options import (
@@ -23,16 +33,6 @@ from generator._internal.commands.common_options import (
     write_report_parts,
 )
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.flags.flag_log import (
-    FlagLogError,
-    Step,
-    StepKind,
-    log_path,
-    read_flag_log,
-    with_step,
-)
-from generator._internal.flags.flag_report import FlagReport
-from generator._internal.flags.read_flags import CountyFlags, read_flags
 from generator._internal.messages import N_, _
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import County, walk_county

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import root_option, workers_option
 from generator._internal.commands.server.release_notice import kept_notes
 from generator._internal.config.county_config import load_config

@@ -33,7 +33,6 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.publish.releases.release_folders import CURRENT
-from generator._internal.publish.server.desk_service import DeskPaths
 from generator._internal.scaffold.create_repository import (
     EngineVersion,
     county_files,
@@ -42,6 +41,7 @@ from generator._internal.scaffold.create_repository import (
 )
 from generator._internal.scaffold.engine_lock import requirement_for
 from generator._internal.scaffold.template_files import shipped_folder
+from generator._internal.server.desk_service import DeskPaths
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)

@@ -83,7 +83,7 @@ def desk(
     home = home or _user_folder()
     if repository:
         from generator._internal.commands.clerk.server_link import link_to_server
-        from generator._internal.publish.server.desk_service import DeskPaths
+        from generator._internal.server.desk_service import DeskPaths
 
         if lan or invite or not address:
             raise click.UsageError(_("--server 要和 --address 一起写，不能和 --lan、--invite 一起写"))

@@ -15,7 +15,6 @@ from typing import Any
 import click
 
 from generator._internal.checks.arithmetic.continuity import Continuity
-from generator._internal.commands.clerk.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.documents.import_documents import DocumentImport
 from generator._internal.importer.folders.import_batches import import_batch, sorting_context
 from generator._internal.importer.folders.sort_files import (
@@ -25,6 +24,7 @@ from generator._internal.importer.folders.sort_files import (
     without_copies,
 )
 from generator._internal.importer.import_results import ImportedTable, ImportReport
+from generator._internal.importer.reports.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.write.borrowed_openings import WAITING
 from generator._internal.importer.write.register_entry import proposed_line
 from generator._internal.messages import N_, _

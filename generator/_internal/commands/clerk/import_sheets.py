@@ -15,11 +15,10 @@ from typing import Any
 
 import click
 
-from generator._internal.build.config_cache import load_county
+from generator._internal.builder.config_cache import load_county
 from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
 from generator._internal.commands.clerk.display_lists import display_lists
 from generator._internal.commands.clerk.import_folder import FolderReport, import_folder
-from generator._internal.commands.clerk.import_report import report_facts, report_findings, report_lines
 from generator._internal.commands.clerk.import_sources import (
     distinct_names,
     files_in,
@@ -47,6 +46,7 @@ from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions
 from generator._internal.importer.prove.verdict import GivenFigure
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
+from generator._internal.importer.reports.import_report import report_facts, report_findings, report_lines
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import read_stem

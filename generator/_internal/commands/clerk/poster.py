@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.build_paths import BuildPaths
+from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.commands.common_options import (
     as_of_option,
     day_of_lists,
@@ -21,7 +21,7 @@ def clear_expired_posters(root: Path) -> None:
     """Delete the posters whose names may no longer be shown, and say which."""
     if not BuildPaths.below(root).posters.is_dir():
         return
-    from generator._internal.build.posters.expired_posters import clear_posters
+    from generator._internal.builder.posters.expired_posters import clear_posters
     from generator._internal.config.settings import load_settings
 
     for path in clear_posters(root, day_of_lists(load_settings(root, needs_private=False))):
@@ -55,8 +55,8 @@ def poster(
     as_of: date | None,
 ) -> None:
     """Write one PDF for each disclosure of the period and say what each holds."""
-    from generator._internal.build.posters.expired_posters import note_poster
-    from generator._internal.build.posters.render_posters import open_posters
+    from generator._internal.builder.posters.expired_posters import note_poster
+    from generator._internal.builder.posters.render_posters import open_posters
     from generator._internal.config.settings import load_settings
     from generator._internal.reports.finding_text import line_with_file
     from generator._internal.site.village.poster_page import MOST_ROWS

@@ -20,8 +20,8 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.desk_gate import IS_READY, NOT_YET
 from generator._internal.programs.run_program import run_program
-from generator._internal.publish.server.desk_service import DeskPaths
-from generator._internal.publish.server.web_server import notice_page
+from generator._internal.server.desk_service import DeskPaths
+from generator._internal.server.web_server import notice_page
 
 _WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
 _POLL_SECONDS, _COMPARE_SECONDS = 2, 60

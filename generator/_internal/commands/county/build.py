@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from generator._internal.build.build_lock import LOCK_TIMEOUT
-from generator._internal.build.build_paths import BuildPaths
+from generator._internal.builder.build_lock import LOCK_TIMEOUT
+from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.commands.clerk.poster import clear_expired_posters
 from generator._internal.commands.common_options import (
     as_of_option,
@@ -24,8 +24,8 @@ from generator._internal.commands.common_options import (
 from generator._internal.messages import N_, _
 
 if TYPE_CHECKING:
-    from generator._internal.build.build_report import BuildReport
-    from generator._internal.build.workers.executors import BuildExecutor
+    from generator._internal.builder.build_report import BuildReport
+    from generator._internal.builder.workers.executors import BuildExecutor
     from generator._internal.config.settings import Settings
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
 
@@ -80,11 +80,11 @@ def build(
         raise click.UsageError(
             _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
         )
-    from generator._internal.build.workers.executors import ProcessPool
+    from generator._internal.builder.workers.executors import ProcessPool
 
     executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
     if scheduler:
-        from generator._internal.build.workers.dask_executor import DaskExecutor
+        from generator._internal.builder.workers.dask_executor import DaskExecutor
 
         executor = DaskExecutor(
             scheduler,
@@ -108,7 +108,7 @@ def build_and_report(
 ) -> BuildReport:
     """Build what changed, and print and return the report."""
     started = time.monotonic()
-    from generator._internal.build.build_county import run_build
+    from generator._internal.builder.build_county import run_build
 
     def build_date(settings: Settings) -> date:
         report_pinned_day(as_of, settings)
@@ -141,7 +141,7 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.mirrors.bucket_client import Bucket
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
-    from generator._internal.publish.server.web_server import (
+    from generator._internal.server.web_server import (
         languages_below,
         temporary_lists,
         temporary_pages_pattern,

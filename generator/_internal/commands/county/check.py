@@ -86,7 +86,7 @@ def check(
     if is_desk:
         raise click.UsageError(_("--desk 要和 --range 一起写"))
     # Every push waits for --range, which needs none of the checks.
-    from generator._internal.build.config_cache import load_county
+    from generator._internal.builder.config_cache import load_county
     from generator._internal.reports.county_check import check_county
 
     settings = settings_without_lists(root)
@@ -201,7 +201,7 @@ def permission_findings(
 ) -> list[Finding]:
     """Return the findings on the commits in ``span``, written A..B, as ``user`` wants to add them."""
     # Only --range needs these, and they load most of git/.
-    from generator._internal.desk.sync.push_rules import check_push, require_sound_setup
+    from generator._internal.server.push.push_rules import check_push, require_sound_setup
 
     old, separator, new = span.rpartition("..")
     if not separator or not old:
@@ -217,7 +217,7 @@ def permission_findings(
 
 def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:
     """Return the last line of the report."""
-    from generator._internal.desk.sync.push_rules import has_rules
+    from generator._internal.server.push.push_rules import has_rules
 
     repo_root, prefix = _repository_and_prefix(root)
     old = span.rpartition("..")[0]

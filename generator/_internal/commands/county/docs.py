@@ -9,8 +9,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.flags.red_flag import numbers_of
-from generator._internal.flags.registry import RED_FLAGS
+from generator._internal.audit.flags.red_flag import numbers_of
+from generator._internal.audit.flags.registry import RED_FLAGS
 from generator._internal.messages import N_, Wording, _
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
@@ -43,7 +43,7 @@ _MARKUP = re.compile(r"([\\`*_{}\[\]#+!|])")
 @click.pass_context
 def docs(context: click.Context, target: Path) -> None:
     """Write the manual into DIR, which must be empty."""
-    from generator._internal.build.write_output import write_files
+    from generator._internal.builder.write_output import write_files
     from generator._internal.config.settings import load_settings
     from generator._internal.scaffold.template_files import shipped_folder
     from generator._internal.site.mkdocs.manual import manual_files

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from generator._internal.build.build_county import BuildPaths, run_build
+from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
 from generator._internal.config.settings import load_settings
@@ -44,7 +44,7 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
 
 def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None = None) -> BuiltCounty:
     """Build the county at ``root`` and print the report; ``emptied`` is a folder that MkDocs has cleaned."""
-    from generator._internal.build.jobs import manifest_path
+    from generator._internal.builder.jobs import manifest_path
     from generator._internal.site.mkdocs.county_hook import BuiltCounty
 
     started, paths = time.monotonic(), BuildPaths.below(root)

@@ -84,10 +84,10 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
 @root_option
 def withhold(site: Path, root: Path) -> None:
     """Remove the files that show persons from SITE, since a copy of it may outlive their display."""
-    from generator._internal.build.jobs import manifest_path
+    from generator._internal.builder.jobs import manifest_path
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.private_pages import files_with_persons
-    from generator._internal.publish.server.web_server import temporary_lists
+    from generator._internal.server.web_server import temporary_lists
 
     count = 0
     for path in list(files_with_persons(site, temporary_lists(load_config(root)))):

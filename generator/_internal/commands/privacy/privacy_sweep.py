@@ -61,10 +61,10 @@ def _erasures(root: Path) -> list[str]:
 
 def forget_output(root: Path) -> None:
     """Delete the pages, caches and posters that the county at ``root`` made before its last erasure."""
-    from generator._internal.build.build_lock import build_lock
-    from generator._internal.build.build_paths import BuildPaths
-    from generator._internal.build.forget_purged import forget_purged
-    from generator._internal.build.write_output import require_own_output
+    from generator._internal.builder.build_lock import build_lock
+    from generator._internal.builder.build_paths import BuildPaths
+    from generator._internal.builder.forget_purged import forget_purged
+    from generator._internal.builder.write_output import require_own_output
 
     paths = BuildPaths.below(root)
     if paths.states.parent.is_dir() or paths.site.is_dir():

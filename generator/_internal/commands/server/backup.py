@@ -13,21 +13,26 @@ from pathlib import Path
 
 import click
 
-from generator._internal.backups.backup_state import (
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.programs.restic import local_folder, without_password
+from generator._internal.programs.server_user import give_folders, owner_of, run_as, would_leave_root_files
+from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.server.backups.backup_state import (
     backup_destination,
     backup_key,
     erasure_tag,
     read_outcome,
     tip_of,
 )
-from generator._internal.backups.former_places import forget_destination, former_readings
-from generator._internal.backups.make_backup import KEPT_DAYS, choose_destination, make_backup, read_back_text
-from generator._internal.messages import N_, _
-from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.programs.restic import local_folder, without_password
-from generator._internal.programs.server_user import give_folders, owner_of, run_as, would_leave_root_files
-from generator._internal.publish.releases.release_folders import CURRENT
-from generator._internal.publish.server.server_state import read_state
+from generator._internal.server.backups.former_places import forget_destination, former_readings
+from generator._internal.server.backups.make_backup import (
+    KEPT_DAYS,
+    choose_destination,
+    make_backup,
+    read_back_text,
+)
+from generator._internal.server.server_state import read_state
 
 repository_argument = click.argument(
     "repository", type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path)

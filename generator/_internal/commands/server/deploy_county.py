@@ -19,8 +19,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.config_cache import load_county
-from generator._internal.build.workers.executors import ProcessPool
+from generator._internal.builder.config_cache import load_county
+from generator._internal.builder.workers.executors import ProcessPool
 from generator._internal.commands.county.build import build_and_report
 from generator._internal.commands.server.publish import publish_and_report
 from generator._internal.commands.server.publish_common import publish_options, say_waiting
@@ -38,10 +38,10 @@ from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
 from generator._internal.publish.releases.stage_release import manifest_in
-from generator._internal.publish.server.lists_clone import fetch_lists, named_lists_folder
-from generator._internal.publish.server.work_clone import WorkClone, require_own
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import by_file, finding_lines
+from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
+from generator._internal.server.work_clone import WorkClone, require_own
 from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.file_lock import file_lock

@@ -13,20 +13,20 @@ from pathlib import Path
 
 import click
 
-from generator._internal.backups.backup_health import backup_reading
-from generator._internal.backups.desk_health import desk_readings
-from generator._internal.backups.former_places import former_readings
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
-from generator._internal.publish.server.outcome_health import examine_named_files, examine_outcomes
-from generator._internal.publish.server.server_health import Health, ServerPaths, examine
-from generator._internal.publish.server.server_state import read_state, stored_setting
-from generator._internal.publish.server.store_health import examine_store
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
+from generator._internal.server.backups.backup_health import backup_reading
+from generator._internal.server.backups.desk_health import desk_readings
+from generator._internal.server.backups.former_places import former_readings
+from generator._internal.server.outcome_health import examine_named_files, examine_outcomes
+from generator._internal.server.server_health import Health, ServerPaths, examine
+from generator._internal.server.server_state import read_state, stored_setting
+from generator._internal.server.store_health import examine_store
 
 _HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}
 

@@ -26,10 +26,10 @@ from generator._internal.programs.server_user import (
     run_as,
 )
 from generator._internal.programs.server_version import installed_version
-from generator._internal.publish.server.desk_service import DESK_PORT, DeskPaths, DeskService, installed_desk
-from generator._internal.publish.server.server_setup import install_services, serve_by_nginx
-from generator._internal.publish.server.server_state import read_state, server_key
-from generator._internal.publish.server.web_server import (
+from generator._internal.server.desk_service import DESK_PORT, DeskPaths, DeskService, installed_desk
+from generator._internal.server.server_setup import install_services, serve_by_nginx
+from generator._internal.server.server_state import read_state, server_key
+from generator._internal.server.web_server import (
     DeskHost,
     nginx_desk_config,
     require_apart,

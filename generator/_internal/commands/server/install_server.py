@@ -29,23 +29,23 @@ from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.programs.server_user import find_user, give_folders, make_user, run_as
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.releases.release_folders import CURRENT, require_target
-from generator._internal.publish.server.nightly_job import NightlyJob
-from generator._internal.publish.server.server_setup import (
+from generator._internal.records.find_files import walk_county
+from generator._internal.scaffold.template_files import PUBLISH_SCRIPT, shipped_folder
+from generator._internal.server.nightly_job import NightlyJob
+from generator._internal.server.server_setup import (
     make_key,
     make_repository,
     require_repository,
     serve_by_nginx,
 )
-from generator._internal.publish.server.server_state import lists_beside, server_key, stored_setting
-from generator._internal.publish.server.web_server import (
+from generator._internal.server.server_state import lists_beside, server_key, stored_setting
+from generator._internal.server.web_server import (
     ServerOptions,
     languages_below,
     nginx_config,
     redirects_by_code,
     temporary_lists,
 )
-from generator._internal.records.find_files import walk_county
-from generator._internal.scaffold.template_files import PUBLISH_SCRIPT, shipped_folder
 
 _FOLDER = click.Path(file_okay=False, resolve_path=True, path_type=Path)
 _SIGNERS = "site_config/allowed_signers"

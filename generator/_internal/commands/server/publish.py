@@ -11,9 +11,9 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.build_paths import BuildPaths
-from generator._internal.build.config_cache import load_county
-from generator._internal.build.outdated_villages import outdated_folders
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.config_cache import load_county
+from generator._internal.builder.outdated_villages import outdated_folders
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator._internal.commands.server.publish_common import (
@@ -42,7 +42,7 @@ from generator._internal.publish.releases.publish_site import (
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
 from generator._internal.publish.releases.village_trees import trees_of
-from generator._internal.publish.server.web_server import temporary_lists, temporary_pages_pattern
+from generator._internal.server.web_server import temporary_lists, temporary_pages_pattern
 from generator._internal.system.disk_errors import publish_disk_errors
 
 

@@ -13,27 +13,6 @@ from typing import NoReturn
 
 import click
 
-from generator._internal.backups.backup_state import (
-    continues,
-    erasure_tag,
-    restored_lines,
-    stored_log,
-    tip_of,
-)
-from generator._internal.backups.continue_log import (
-    lacks_purge,
-    later_lines,
-    lost_records,
-    settle_log,
-    stale_lists,
-)
-from generator._internal.backups.logged_state import (
-    changed_lists,
-    changed_set_up,
-    outdated_parts,
-    unproved_lists,
-)
-from generator._internal.backups.restore_backup import choose_snapshot, restore_backup
 from generator._internal.commands.common_options import day_of_lists
 from generator._internal.commands.server.backup import (
     become_owner,
@@ -51,7 +30,28 @@ from generator._internal.programs.run_program import run_program
 from generator._internal.publish.lacking_files import lacking_files
 from generator._internal.publish.log_file import LogFile, log_files_in
 from generator._internal.publish.releases.release_folders import current_release
-from generator._internal.publish.server.server_state import ServerState, read_state
+from generator._internal.server.backups.backup_state import (
+    continues,
+    erasure_tag,
+    restored_lines,
+    stored_log,
+    tip_of,
+)
+from generator._internal.server.backups.continue_log import (
+    lacks_purge,
+    later_lines,
+    lost_records,
+    settle_log,
+    stale_lists,
+)
+from generator._internal.server.backups.logged_state import (
+    changed_lists,
+    changed_set_up,
+    outdated_parts,
+    unproved_lists,
+)
+from generator._internal.server.backups.restore_backup import choose_snapshot, restore_backup
+from generator._internal.server.server_state import ServerState, read_state
 from generator._internal.system.file_lock import file_lock
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.build.config_cache import load_county
+from generator._internal.builder.config_cache import load_county
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
 from generator._internal.commands.server.publish_common import (

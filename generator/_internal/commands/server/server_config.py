@@ -17,8 +17,9 @@ from generator._internal.commands.server.install_desk import (
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import N_, _
 from generator._internal.programs.server_version import installed_version, version_in
-from generator._internal.publish.server.desk_service import DESK_PORT
-from generator._internal.publish.server.web_server import (
+from generator._internal.records.find_files import walk_county
+from generator._internal.server.desk_service import DESK_PORT
+from generator._internal.server.web_server import (
     ServerOptions,
     caddy_config,
     languages_below,
@@ -28,7 +29,6 @@ from generator._internal.publish.server.web_server import (
     served_folder,
     temporary_lists,
 )
-from generator._internal.records.find_files import walk_county
 
 _FOLDER = click.Path(file_okay=False, path_type=Path)
 _FILE = click.Path(dir_okay=False, path_type=Path)

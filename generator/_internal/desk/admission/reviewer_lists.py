@@ -15,13 +15,13 @@ from generator._internal.config.people import (
 from generator._internal.desk.admission.admission_request import AdmissionRequest
 from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_role
 from generator._internal.desk.submissions.record_roots import RecordRoots
-from generator._internal.desk.sync.review_signatures import SIGNERS
-from generator._internal.desk.sync.reviewer_changes import Entries, names_in, read_entries, signer_line
 from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.find_files import walk_county
+from generator._internal.server.push.review_signatures import SIGNERS
+from generator._internal.server.push.reviewer_changes import Entries, names_in, read_entries, signer_line
 
 _TRIES = 5
 

@@ -11,7 +11,7 @@ from generator._internal.git.init_repository import init_repository
 from generator._internal.git.remote.receipt_refs import GATE, gate_settings, remote_settings
 from generator._internal.git.remote.remote_sync import main_branch
 from generator._internal.git.run_git import git_output, run_git
-from generator._internal.publish.server.desk_service import DeskPaths
+from generator._internal.server.desk_service import DeskPaths
 
 _COMPLETE = "cunwu.cloned"
 

@@ -33,12 +33,12 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
 from generator._internal.desk.submissions.submit import last_role, refuse_outside
-from generator._internal.desk.sync.review_signatures import plain_role
 from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.resource import RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
+from generator._internal.server.push.review_signatures import plain_role
 
 _MAX_ATTEMPTS, _RETRY_SECONDS = 5, 0.1
 

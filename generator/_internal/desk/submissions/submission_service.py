@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from pathlib import Path
 
+from generator._internal.audit.flags.flag_log import Step, with_step
 from generator._internal.desk.admission.admission_request import AdmissionRequest
 from generator._internal.desk.admission.admissions import Admissions
 from generator._internal.desk.submissions.approve import Approval
@@ -51,7 +52,6 @@ from generator._internal.desk.sync.publisher import Publisher
 from generator._internal.desk.sync.publisher_thread import PublisherThread
 from generator._internal.desk.sync.server_clone import ServerError
 from generator._internal.desk.sync.sync import Sync
-from generator._internal.flags.flag_log import Step, with_step
 from generator._internal.git.ref_stamp import ref_stamp
 from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.repository import CommitAuthor, GitRefusedError

@@ -15,12 +15,12 @@ from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission_index import WAITING_FOLDER
 from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
 from generator._internal.desk.sync.publisher_state import LATER, PublisherState
-from generator._internal.desk.sync.review_signatures import SIGNERS
 from generator._internal.git.commit_messages import CommitMessage, list_notes, list_ref_commits
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.submission_refs import DONE, WAITING
 from generator._internal.git.repository import Blob, CommitAuthor, Repository
 from generator._internal.messages import _
+from generator._internal.server.push.review_signatures import SIGNERS
 
 # The former tips of the main branch, for the technician. They are never sent.
 SET_ASIDE = "refs/cunwu-set-aside/"

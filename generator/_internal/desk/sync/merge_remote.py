@@ -15,8 +15,6 @@ from generator._internal.config.permissions import load_rules
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
 from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
-from generator._internal.desk.sync.review_signatures import SIGNERS, unsigned_changes
-from generator._internal.desk.sync.reviewer_changes import permitted_lists
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.git_log import list_commits
 from generator._internal.git.remote.remote_sync import merge_base
@@ -27,6 +25,8 @@ from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.scan_git import scan_range
 from generator._internal.records.find_files import FLAG_LOG
+from generator._internal.server.push.review_signatures import SIGNERS, unsigned_changes
+from generator._internal.server.push.reviewer_changes import permitted_lists
 
 _TRIES = 3
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.bank.lines import BankError, says_cash
+from generator._internal.audit.bank.lines import BankError, says_cash
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import day_of_serial, read_day
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, cell_name

@@ -11,8 +11,8 @@ from datetime import date, timedelta
 from functools import cache
 from itertools import accumulate
 
-from generator._internal.bank.bank_change import BankChange, bank_folder, change_with
-from generator._internal.bank.bank_files import (
+from generator._internal.audit.bank.bank_change import BankChange, bank_folder, change_with
+from generator._internal.audit.bank.bank_files import (
     ACCOUNTS,
     BankFiles,
     accounts_content,
@@ -21,8 +21,8 @@ from generator._internal.bank.bank_files import (
     statement_name,
     stored_words,
 )
-from generator._internal.bank.bank_ledger import LedgerMonth, bank_ledger, undivided_months
-from generator._internal.bank.lines import (
+from generator._internal.audit.bank.bank_ledger import LedgerMonth, bank_ledger, undivided_months
+from generator._internal.audit.bank.lines import (
     BankAccount,
     BankError,
     Line,
@@ -31,8 +31,8 @@ from generator._internal.bank.lines import (
     kind_of,
     says_cash,
 )
-from generator._internal.bank.marks import standing_marks
-from generator._internal.bank.reconcile import Reconciliation
+from generator._internal.audit.bank.marks import standing_marks
+from generator._internal.audit.bank.reconcile import Reconciliation
 from generator._internal.checks.books.parties import is_ours
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money

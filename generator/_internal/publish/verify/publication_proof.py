@@ -26,7 +26,7 @@ from generator._internal.model.shown_records import ShownState, read_aspects, sh
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
-from generator._internal.publish.server.server_state import stored_setting
+from generator._internal.server.server_state import stored_setting
 
 # In the clone's configuration: the address that has published during a push, the commit that it last
 # confirmed, and the length of the log when something was sent that it did not confirm.

@@ -26,7 +26,7 @@ from generator._internal.system.cache_file import read_cache, write_cache
 _CODE_VERSION = "7"
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
-_PACKAGE_TEMPLATES = str(Path(__file__).parents[1])
+_PACKAGE_TEMPLATES = str(Path(__file__).parents[2])
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(
     r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|payments|search|worklist|worklist_village|year)\.html\.j2"

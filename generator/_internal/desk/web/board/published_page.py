@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 from flask import Response, render_template, request
 
-from generator._internal.build.posters.render_posters import open_posters
+from generator._internal.builder.posters.render_posters import open_posters
 from generator._internal.desk.submissions.contacts import contacts_in
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.access_control import PREVIEW_POLICY

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from flask import url_for
 
-from generator._internal.flags.flag_log import FlagState, GoneFlag
+from generator._internal.audit.flags.flag_log import FlagState, GoneFlag
+from generator._internal.audit.site.worklist import Question
+from generator._internal.audit.site.worklist_addresses import Addresses, Selection
+from generator._internal.audit.site.worklist_views import Link
 from generator._internal.messages import _
 from generator._internal.model.receipt import Stored
-from generator._internal.site.audit.worklist import Question
-from generator._internal.site.audit.worklist_addresses import Addresses, Selection
-from generator._internal.site.audit.worklist_views import Link
 
 
 class DeskAddresses(Addresses):

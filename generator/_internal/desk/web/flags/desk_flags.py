@@ -9,17 +9,17 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 
+from generator._internal.audit.flags.find_flags import VillageFlags, county_flags
+from generator._internal.audit.flags.read_flags import corrected_books, packed_histories
+from generator._internal.audit.site.worklist import ExaminedVillage, Worklist, examine, gather_worklist
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.keyed_cache import KeyedCache
-from generator._internal.flags.find_flags import VillageFlags, county_flags
-from generator._internal.flags.read_flags import corrected_books, packed_histories
 from generator._internal.git.queries import read_head_state
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.history_cache import PackedHistory
 from generator._internal.model.village import Village
-from generator._internal.site.audit.worklist import ExaminedVillage, Worklist, examine, gather_worklist
 from generator._internal.system.cache_database import memory_database
 from generator._internal.system.file_stats import StatUnreliableError, digest, tree_stats
 

@@ -10,6 +10,18 @@ from flask import Blueprint, Response, abort, current_app, flash, redirect, rend
 from markupsafe import Markup
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator._internal.audit.flags.flag_log import (
+    FlagLogError,
+    FlagState,
+    GoneFlag,
+    Step,
+    StepKind,
+    log_path,
+)
+from generator._internal.audit.flags.lot_seed import lot_seed
+from generator._internal.audit.site.worklist import Question, Worklist
+from generator._internal.audit.site.worklist_addresses import Selection
+from generator._internal.audit.site.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext, current_context
@@ -24,15 +36,10 @@ from generator._internal.desk.web.flags.village_questions import (
 )
 from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.flags.flag_log import FlagLogError, FlagState, GoneFlag, Step, StepKind, log_path
-from generator._internal.flags.lot_seed import lot_seed
 from generator._internal.messages import _
 from generator._internal.model.flag import short_digest
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
-from generator._internal.site.audit.worklist import Question, Worklist
-from generator._internal.site.audit.worklist_addresses import Selection
-from generator._internal.site.audit.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator._internal.site.renderer import TEMPLATES, Renderer
 
 flags = Blueprint("flags", __name__)

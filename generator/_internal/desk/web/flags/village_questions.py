@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from generator._internal.audit.flags.flag_log import FlagState, GoneFlag, StepKind, read_flag_log
+from generator._internal.audit.flags.red_flag import CountyRedFlag, RedFlag
+from generator._internal.audit.site.question_views import QuestionViews
+from generator._internal.audit.site.worklist import Question, Worklist
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.flags.desk_addresses import VillageAddresses
-from generator._internal.flags.flag_log import FlagState, GoneFlag, StepKind, read_flag_log
-from generator._internal.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.messages import _
 from generator._internal.model.village import Village
-from generator._internal.site.audit.question_views import QuestionViews
-from generator._internal.site.audit.worklist import Question, Worklist
 
 
 class BoardQuestion(NamedTuple):

@@ -1,0 +1,1 @@
+"""What supervisors use: red flags, the bank's reconciliation and the audit site."""

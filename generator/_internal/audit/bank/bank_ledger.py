@@ -1,0 +1,107 @@
+"""The ledger's side: each entity's bank rows and balances, month by month."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.audit.bank.lines import Line, LineKind, kind_of, total
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.village_books import LEDGER, Books, months_between
+from generator._internal.model.period import Period
+from generator._internal.model.receipt import ROLE
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
+
+_BANK = lazy_regex("银行|存款|信用社")
+
+
+@dataclass(slots=True)
+class LedgerMonth:
+    """An entity's money at the bank in one month, transfers and reversals too; ``paths`` are its ledgers."""
+
+    opening: Decimal = ZERO
+    lines: list[Line] = field(default_factory=list)
+    paths: set[str] = field(default_factory=set)
+
+    @property
+    def closing(self) -> Decimal:
+        """Return the balance at the month's end."""
+        return self.opening + total(self.lines)
+
+    @property
+    def digest(self) -> str:
+        """Return a digest of the opening and of what was entered in the rows, less numbers and receipts."""
+        rows = sorted("\x1f".join(_entered(line.row)) for line in self.lines if line.row)
+        return hashlib.sha256("\n".join((f"{self.opening:.2f}", *rows)).encode()).hexdigest()
+
+
+def _entered(row: Row) -> Iterator[str]:
+    schema = row.table.schema
+    for column in schema.fields:
+        if not column.is_derived and column.role != ROLE and column.name not in schema.primary_key:
+            number = row.number(column.name)
+            if text := row.text(column.name) if number is None else f"{number:.2f}" if number else "":
+                yield f"{column.name}={text}"
+
+
+def undivided_months(books: Books) -> frozenset[Period]:
+    """Return the months whose ledger does not tell cash from bank; ask through ``books.once``."""
+    return frozenset(
+        month
+        for resource in books.resources(LEDGER)
+        if resource.table.has_default(resource.table.schema.name_of("account"))
+        for month in months_between(resource.period.start, resource.period.end)
+    )
+
+
+def bank_months(books: Books) -> frozenset[Period]:
+    """Return the months that can be held against the bank."""
+    return books.months - books.once(undivided_months)
+
+
+def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
+    """Return each entity's months, of those that the ledger covers; ask through ``books.once``."""
+    found: dict[str, dict[Period, LedgerMonth]] = {}
+    for resource in books.resources(LEDGER):
+        for entity, opening, lines in _accounts(resource):
+            balance = opening
+            for period in months_between(resource.period.start, resource.period.end):
+                month = found.setdefault(entity, {}).setdefault(period, LedgerMonth())
+                own = [line for line in lines if period.start <= line.day <= period.end]
+                month.opening += balance
+                month.lines += own
+                month.paths.add(resource.path)
+                balance += total(own)
+    for entity, months in found.items():
+        found[entity], balance = {}, ZERO
+        for period in sorted(bank_months(books)):
+            # A month without a row of this account leaves it as it was.
+            month = found[entity][period] = months.get(period) or LedgerMonth(balance)
+            month.lines.sort(key=lambda line: line.day)
+            balance = month.closing
+    return found
+
+
+def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal, list[Line]]]:
+    table, check, period = resource.table, resource.item.check(RunningBalance), resource.period
+    if check is None:
+        return
+    ledger, days = check.ledger(table), table.schema.name_of("date")
+    for indexes in ledger.rows.values():
+        first, lines = Row(resource, table, indexes[0]), []
+        if not _BANK.search(first.role("account")):
+            continue
+        for index in indexes:
+            if amount := ledger.income[index] - ledger.expense[index]:
+                row = Row(resource, table, index)
+                day, text = min(max(row.day(days) or period.end, period.start), period.end), row.role("lead")
+                is_reversal = min(ledger.income[index], ledger.expense[index]) < 0
+                kind = LineKind.REVERSAL if is_reversal else kind_of(text, amount)
+                lines.append(Line(day, amount, text, "", kind, row, line=row.line))
+        at = first.index
+        yield first.role("entity"), ledger.balance[at] - ledger.income[at] + ledger.expense[at], lines

@@ -1,0 +1,1 @@
+"""The audit's share of a build."""

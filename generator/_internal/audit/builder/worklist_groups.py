@@ -1,0 +1,118 @@
+"""Plans the worklist's pages in groups, so that a changed flag renews only the pages that show it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import partial
+
+from generator._internal.audit.flags.flag_log import FlagState
+from generator._internal.audit.site.audit_site import worklist_site
+from generator._internal.audit.site.question_views import MOST_ROWS
+from generator._internal.audit.site.worklist import ExaminedVillage, Question, gather_worklist
+from generator._internal.audit.site.worklist_addresses import Addresses, Selection
+from generator._internal.audit.site.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
+from generator._internal.builder.flag_cache import FlagCache
+from generator._internal.builder.portal.page_groups import LazyFile, PageGroup
+from generator._internal.builder.portal.portal_context import PortalContext
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.receipt import Stored
+from generator._internal.model.site import Page
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County
+from generator._internal.records.receipt_store import look_up, receipt_stat
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.mkdocs.public_receipts import receipt_file
+from generator._internal.site.renderer import Renderer
+from generator._internal.system.packed_text import digest_of
+
+
+class WorklistGroups:
+    """Makes the lazy page groups of the worklist from the cached flags."""
+
+    def __init__(
+        self, config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, seed: str
+    ) -> None:
+        self._config, self._setup, self._digests = config, context.setup, flags.digests()
+        loaded = ((one.slug, flags.load(one.slug)) for one in county.villages if one.slug in self._digests)
+        examined = {slug: found for slug, found in loaded if isinstance(found, ExaminedVillage)}
+        self._worklist = gather_worklist(config, county, examined, context.as_of, seed)
+        self._to, self._site = Addresses(), worklist_site()
+        renderer = Renderer(config.root / "site_config" / "theme", context.cache)
+        self._pages = WorklistPages(self._worklist, self._to, renderer)
+        self._page_renderer = PageRenderer(config.root, config.settings, context.cache, context.setup)
+        self._keys = {id(question): digest_of(repr(question)) for question in self._worklist.questions}
+
+    def front(self) -> str:
+        """Return the content of the first page."""
+        return self._pages.listing(Selection()).content
+
+    def keep(self) -> None:
+        """Cache the rendered page frames for later builds."""
+        self._page_renderer.keep()
+
+    def all(self) -> Iterator[PageGroup]:
+        """Yield every group."""
+        worklist, pages, to = self._worklist, self._pages, self._to
+        raised = pages.raised_rules()
+        shared = digest_of(
+            repr((worklist.as_of, bool(worklist.seed), worklist.townships, worklist.notices, raised))
+        )
+        for township in ("", *worklist.townships):
+            yield self._lists(Selection(township=township), shared)
+        yield from (self._lists(Selection(rule=name), shared) for name in raised)
+        yield from map(self._village, worklist.villages.values())
+        rules = (
+            self._lazy(to.rule(name), partial(pages.rule, name), to.rule()) for name in ("", *worklist.rules)
+        )
+        yield self._group("rules", (pages.rule_views, pages.gone_by_rule), lambda: rules)
+        numbers = range(1, len(pages.coverage_rows) + 1)
+        coverage = (self._lazy(to.coverage(number), partial(pages.coverage, number)) for number in numbers)
+        yield self._group("coverage", pages.coverage_rows, lambda: coverage)
+        assets = [(to.asset(name), partial(asset_content, name)) for name in (STYLES, SCRIPT)]
+        yield self._group("assets", (), lambda: assets)
+
+    def _lists(self, scope: Selection, shared: str) -> PageGroup:
+        pages, to = self._pages, self._to
+
+        def make() -> Iterator[LazyFile]:
+            for selection in pages.selections(scope):
+                if selection != Selection():
+                    yield self._lazy(to.listing(selection), partial(pages.listing, selection))
+            if not scope.rule:
+                yield self._lazy(to.visits(scope.township), partial(pages.visit_sheet, scope.township))
+
+        township = scope.township
+        gone = [pages.gone_in(replace(scope, state=state)) for state in ("", FlagState.CLOSED)]
+        around = (shared, pages.visits(township), pages.village_counts[township], gone)
+        return self._group(repr(scope), (around, self._keys_of(pages.within(scope))), make)
+
+    def _village(self, village: Village) -> PageGroup:
+        worklist, slug = self._worklist, village.slug
+        questions = self._pages.by_village.get(slug, ())
+        rows = [row for question in questions for row in question.flag.rows[:MOST_ROWS]]
+        receipts = {sha256: receipt_stat(worklist.store, sha256) for row in rows for sha256 in row.receipts}
+
+        def make() -> Iterator[LazyFile]:
+            yield self._lazy(self._to.village(slug), partial(self._pages.village, village))
+            # Copies, since the audit site is served apart from the public one.
+            for stored in (look_up(worklist.store, sha256) for sha256 in receipts):
+                if stored.is_sound:
+                    yield self._to.receipt(slug, stored), partial(self._receipt, stored)
+
+        own = self._digests.get(slug), worklist.not_compared.get(slug), worklist.gone.get(slug), village.name
+        names = sorted({worklist.names.get(row.village, "") for row in rows})
+        asked = (worklist.as_of, self._keys_of(questions), receipts, names) if questions else ()
+        return self._group(f"village {slug}", (own, asked), make)
+
+    def _receipt(self, stored: Stored) -> bytes:
+        return receipt_file(self._config, "", stored).content
+
+    def _keys_of(self, questions: Iterable[Question]) -> str:
+        return "".join(self._keys[id(question)] for question in questions)
+
+    def _group(self, name: str, inputs: object, make: Callable[[], Iterable[LazyFile]]) -> PageGroup:
+        return PageGroup(name, digest_of(self._setup, repr(inputs)), make)
+
+    def _lazy(self, url: str, make: Callable[[], Page], section: str = "") -> LazyFile:
+        return url, lambda: self._page_renderer.print(self._site, replace(make(), section=section))

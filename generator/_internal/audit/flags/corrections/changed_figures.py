@@ -1,0 +1,73 @@
+"""Words what a correction changed in its rows: each column, with old and new where they are public."""
+
+from __future__ import annotations
+
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.audit.flags.flagged_rows import quoted
+from generator._internal.diff.diff_phrases import column_lines
+from generator._internal.diff.file_diff import LIST_DIGEST
+from generator._internal.diff.manual_changes import weight_of
+from generator._internal.diff.redaction import redact_text
+from generator._internal.diff.table_diff import CellChange
+from generator._internal.history.corrections.changed_parties import PARTIES
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.corrections.moved_money import changed_cells
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.receipt import ROLE
+
+DECISION = "决议"
+_MOST_ROWS, _LONGEST_QUOTE = 8, 60
+
+
+def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
+    """Return the sentences on the changed rows, and on columns that came or went; "" if there are none."""
+    kept = (one.difference for one in correction.changes.tables if one.difference.columns.common)
+    columns = _("，").join(redact_text(line) for one in kept for line in column_lines(one.columns))
+    said = _("{columns}；整列的内容没有逐行列出。").format(columns=columns) if columns else ""
+    return _changed_rows(correction, books) + said
+
+
+def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
+    """Return the sentence on the largest changed rows, or on a list's totals; "" if there are none."""
+    item = correction.subject.item
+    if item is None or not any(one.entered.changed for one in correction.changes.tables):
+        return ""
+    said: list[str] = []
+    rest: list[list[CellChange]] = []
+    for table in books.masked(correction).tables:
+        for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
+            cells = [x for x in changed_cells(row, table) if x.column not in (LIST_DIGEST, _(LIST_DIGEST))]
+            if cells and len(said) == _MOST_ROWS:
+                rest.append(cells)
+            elif words := _("，").join(_change_of(cell, item, books) for cell in cells):
+                place = translate_term(table.part) or _("原第 {line} 行").format(line=row.before.line)
+                is_head = not (table.part or table.schema.fields)
+                said.append(words if is_head else _("{place}（{words}）").format(place=place, words=words))
+    listed, others = _("；").join(said), ""
+    if rest:
+        listed = _("{rows}等 {count} 处").format(rows=listed, count=len(said) + len(rest))
+        columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
+        others = _("其余几处改的栏：{columns}。").format(columns=_("、").join(columns))
+    return _("改过的：{rows}。").format(rows=listed) + others if said else ""
+
+
+def _is_quoted(cell: CellChange, item: DisclosureItem) -> bool:
+    """Return whether a change is given with its texts; what is compared of a list are its public facts."""
+    if item.is_private or cell.column in (DECISION, *PARTIES):
+        return True
+    fields = [field for field in item.all_fields if field.name == cell.column]
+    is_public = bool(fields) and not any(field.privacy or field.role in ("person", ROLE) for field in fields)
+    return is_public and max(len(cell.before), len(cell.after)) <= _LONGEST_QUOTE
+
+
+def _column_of(cell: CellChange) -> str:
+    return translate_term(redact_text(cell.column))
+
+
+def _change_of(cell: CellChange, item: DisclosureItem, books: CorrectedBooks) -> str:
+    if not _is_quoted(cell, item):
+        return _("{column}改了").format(column=_column_of(cell))
+    texts = (redact_text(text, cell.column) for text in (cell.before, cell.after))
+    old, new = (quoted(books, text, ()) or _("（空）") for text in texts)
+    return f"{_column_of(cell)} {old} → {new}"

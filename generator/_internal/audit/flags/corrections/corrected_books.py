@@ -1,0 +1,31 @@
+"""A village's books together with what was changed in them after publication."""
+
+from __future__ import annotations
+
+from generator._internal.audit.flags.corrections.correction_cases import correction_cases
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.calendar.obligations import obligations_of
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.redaction import without_names
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionHistory
+from generator._internal.history.corrections.masked_corrections import without_named_facts
+
+
+class CorrectedBooks(Books):
+    """Books that know their ``corrections``, those of the register among them."""
+
+    def __init__(
+        self, checked_village: CheckedVillage, config: CountyConfig, corrections: CorrectionHistory
+    ) -> None:
+        super().__init__(checked_village.package, config, checked_village.as_of)
+        self.corrections = corrections
+        owed = obligations_of(self.package, config, self.as_of) if corrections.entries else ()
+        online = {} if config.settings.requires_register else corrections.logged
+        self.cases = tuple(correction_cases(corrections.entries, owed, online))
+
+    def masked(self, correction: Correction) -> FileChanges:
+        """Return the changes of ``correction`` as the page of corrections shows them."""
+        own = without_named_facts([correction, *self.corrections.of(correction.path)])
+        return without_names(own[0].changes)

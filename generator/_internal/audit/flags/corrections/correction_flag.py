@@ -1,0 +1,139 @@
+"""What the red flags on corrections share: one correction raises one flag, under its weightiest rule."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Iterator
+from decimal import Decimal
+from typing import ClassVar
+
+from generator._internal.audit.flags.corrections.changed_figures import changed_figures
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.audit.flags.corrections.corrected_rows import corrected_rows
+from generator._internal.audit.flags.corrections.correction_cases import CorrectionCase
+from generator._internal.audit.flags.red_flag import RedFlag
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.figures import money
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.corrections.moved_money import (
+    has_uncounted,
+    is_list_rewritten,
+    is_remeasured,
+    may_hide_money,
+    moved_money,
+)
+from generator._internal.messages import N_, _
+from generator._internal.model.flag import Flag, NotCompared, short_digest
+
+
+class CorrectionFlag(RedFlag):
+    """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
+
+    That page lists every mark. A flag is raised only where money may have moved: without a reason, by at
+    least ``least`` 元, with an area, a quantity or a rate, or within a list of persons. Its question joins
+    that of a rule which this one ``yields_to``.
+    """
+
+    key: ClassVar[str]
+    yields_to: ClassVar[tuple[type[CorrectionFlag], ...]] = ()
+    kind = N_("公开以后改账")
+    look_at = N_("这份记录的「更正记录」，改动的那几行的原始凭证，重新张贴的照片")
+    needs = ()
+
+    least: Decimal = Decimal(1000)
+
+    @property
+    def stated_rule(self) -> str:
+        """Return the rule, and which changes it leaves alone."""
+        rest = _(
+            "一次改动并成一个疑点，列在最重的一条下，各条的问题都写在里面。逐行登记的表只是添了新行、记了后来的进展的，不算改动。"
+        )
+        rates = _("单价、标准不算金额。面积、数量、单价或标准改了的，金额不明，写了原因也列。")
+        lists = _("到户名单只比得了户数和合计，合计的差只是下限；内容改了的，不论差多少，写了原因也列。")
+        return super().stated_rule + rest + rates + lists
+
+    @abstractmethod
+    def marks(self, case: CorrectionCase) -> bool:
+        """Return whether the correction has this mark."""
+
+    def raises(self, case: CorrectionCase) -> bool:
+        """Return whether the correction has this mark, and is worth a question."""
+        correction = case.correction
+        # Only a build knows of a page's change that is not published yet.
+        if not self.marks(case) or (correction.shown and correction.is_waiting) or correction.is_update:
+            return False
+        if correction.reason or correction.shown:
+            return self.may_be_large(correction)
+        return bool(moved_money(correction)) or may_hide_money(correction)
+
+    def may_be_large(self, correction: Correction) -> bool:
+        """Return whether a correction moved ``least`` 元, or a sum that has no known limit."""
+        is_open_ended = is_remeasured(correction) or is_list_rewritten(correction)
+        return is_open_ended or abs(moved_money(correction)) >= self.least
+
+    def said_of_reason(self, correction: Correction) -> str:
+        """Return the clause on the correction's reason, or on its lack."""
+        if correction.reason:
+            return _("写的原因是「{reason}」").format(reason=correction.reason)
+        return _("没有说明原因")
+
+    def amount_of(self, case: CorrectionCase) -> Decimal:
+        """Return the money by which its flag is ranked."""
+        return abs(moved_money(case.correction))
+
+    def said_beside(self, case: CorrectionCase) -> str:
+        """Return what else its flag must say."""
+        return ""
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each correction that has this mark and is worth a question."""
+        if not isinstance(books, CorrectedBooks) or not books.corrections.has_history:
+            yield self.not_compared(books, _("记录没有版本历史（不在 git 仓库里），公开以后的改动没有比对"))
+        elif books.corrections.is_shallow:
+            yield self.not_compared(books, _("这份克隆只有最近一段历史，更早的改动没有比对"))
+        if isinstance(books, CorrectedBooks):
+            yield from (self._flag_on(case, books) for case in books.cases if self.raises(case))
+
+    def _flag_on(self, case: CorrectionCase, books: CorrectedBooks) -> Flag:
+        correction = case.correction
+        record, before = correction.subject, correction.before
+        # What it replaced is known before the correction is published, and stays the same afterwards.
+        version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
+        subject = f"{record.name}/{record.stem}/{correction.kind}/{version or correction.day}"
+        message = _("{record}在 {day} 改过：{mark}。{facts}。").format(
+            record=record.title,
+            day=correction.day,
+            mark=_(self.title),
+            facts=_("；").join(filter(None, (_moved(correction), self.said_of_reason(correction)))),
+        )
+        if is_list_rewritten(correction):
+            message += _("名单只比了户数和合计，看不出各户之间挪了多少") + _("。")
+        shown, said = corrected_rows(case, books)
+        message += said + changed_figures(correction, books) + self.said_beside(case)
+        # A later change of the rows is a correction of its own, and does not open this one again.
+        first, *others = (row._replace(digest="") for row in shown)
+        rows = (first._replace(digest=_digest(case)), *others)
+        ranked = self.amount_of(case) or None
+        return Flag(self.name, books.village.slug, subject, correction.day, ranked, message, rows)
+
+
+def _moved(correction: Correction) -> str:
+    if not (amount := abs(moved_money(correction))):
+        return _("金额不明")
+    if is_list_rewritten(correction):
+        return _("至少牵动 {amount} 元，其余不明").format(amount=money(amount))
+    if has_uncounted(correction):
+        return _("牵动 {amount} 元，另有不明（金额栏以外改动的字里也有数，不一定是钱）").format(
+            amount=money(amount)
+        )
+    return _("牵动 {amount} 元").format(amount=money(amount))
+
+
+def _digest(case: CorrectionCase) -> str:
+    """Return a digest of what was entered: until it is published, another change can take its place."""
+    edits: list[object] = []
+    for entered in (table.entered for table in case.correction.changes.tables):
+        edits += (("added", row.cells) for row in entered.added)
+        edits += (("removed", row.cells) for row in entered.removed)
+        edits += ((row.before.cells, row.cells) for row in entered.changed)
+    return short_digest(*map(repr, edits))

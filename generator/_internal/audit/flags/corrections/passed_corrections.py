@@ -1,0 +1,81 @@
+"""Notes on the corrections that raise no flag."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+
+from generator._internal.audit.flags.corrections.changed_figures import DECISION, changed_figures
+from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.checks.books.village_books import Books
+from generator._internal.diff.table_diff import CellChange
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.corrections.moved_money import changed_cells
+from generator._internal.messages import _
+from generator._internal.model.flag import NotCompared
+
+# Other red flags keep silent once one of these is filled in.
+_DECIDED = (DECISION, "开标日")
+_FAR = timedelta(days=90)
+
+
+def passed_corrections(books: Books) -> Iterator[NotCompared]:
+    """Yield a note for each that changed a file, unless it is a mere update, and one that counts them all."""
+    if not isinstance(books, CorrectedBooks) or not books.cases:
+        return
+    rules, rule = [kind.of(books.config) for kind in CORRECTION_FLAGS], LargeCorrection()
+    passed = [
+        case.correction
+        for case in books.cases
+        # Only a build knows of a page's change that is not published yet.
+        if not (case.correction.shown and case.correction.is_waiting)
+        and not any(one.raises(case) for one in rules)
+    ]
+    for correction in filter(_changes_terms, passed):
+        reason = _("{record}在 {day} 改了日期，或者补写、改写了决议、开标日，没有列为疑点。").format(
+            record=correction.subject.title, day=correction.day
+        )
+        yield rule.not_compared(books, reason + _changes(correction, books))._replace(names_rows=True)
+    for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
+        if changes := _changes(correction, books):
+            reason = _("{record}在 {day} 改过，没有列为疑点；别的规则只看改过以后的。").format(
+                record=correction.subject.title, day=correction.day
+            )
+            yield rule.not_compared(books, reason + changes)._replace(names_rows=True)
+    if days := sorted(correction.since for correction in passed):
+        reason = _(
+            "公开以后的更正和更新，有 {count} 处没有列为疑点；见各份记录的「更正记录」，"
+            "或者运行 cunwu diff --corrections {first} {last}。"
+        )
+        # The report begins after its first day.
+        first = days[0] - timedelta(days=1)
+        yield rule.not_compared(books, reason.format(count=len(days), first=first, last=days[-1]))
+
+
+def _changes(correction: Correction, books: CorrectedBooks) -> str:
+    """Return the sentences on all that changed: cells, columns and whole rows."""
+    entered = [table.entered for table in correction.changes.tables]
+    removed, added = sum(len(one.removed) for one in entered), sum(len(one.added) for one in entered)
+    rows = _("删去 {removed} 行、添上 {added} 行（改了姓名、编号的行也这样数）。") if removed or added else ""
+    return changed_figures(correction, books) + rows.format(removed=removed, added=added)
+
+
+def _changes_terms(correction: Correction) -> bool:
+    item = correction.subject.item
+    if item is None or item.is_private:
+        return False
+    days = {field.name for field in item.all_fields if field.type == "date"}
+    return any(
+        cell.column in _DECIDED or (cell.column in days and _has_moved_far(cell))
+        for table in correction.changes.tables
+        for row in table.entered.changed
+        for cell in changed_cells(row, table)
+    )
+
+
+def _has_moved_far(cell: CellChange) -> bool:
+    try:
+        return abs(date.fromisoformat(cell.after) - date.fromisoformat(cell.before)) > _FAR
+    except ValueError:
+        return bool(cell.before)

@@ -1,0 +1,334 @@
+"""Writes a county's flags as text, CSV and JSON, and says what was not looked at."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from textwrap import indent
+from typing import TypedDict
+
+from generator._internal.audit.flags.find_flags import red_flags_of
+from generator._internal.audit.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, Step
+from generator._internal.audit.flags.ordered_notes import ordered_notes
+from generator._internal.audit.flags.read_flags import CountyFlags
+from generator._internal.checks.figures import money
+from generator._internal.config.county_config import mask_digits
+from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
+from generator._internal.formats.csv_text import format_csv
+from generator._internal.messages import _
+from generator._internal.model.flag import Flag, NotCompared, in_file_order, minutes_by_rule
+from generator._internal.model.period import Period, read_stem
+from generator._internal.model.village import distinct_names
+
+_SHOWN_ROWS = _SHOWN_REASONS = 5
+_SHOWN_SUMS = 20
+_CSV_COLUMNS = (
+    *("flag", "village", "file", "line", "amount", "message", "id", "state", "age", "day", "village_name"),
+    *("title", "question", "likely", "rule", "innocent", "look_at", "note", "digest", "rows", "steps"),
+    "dated",
+)
+
+
+class RowDict(TypedDict):
+    """A row that a flag is about; ``line`` is None where a whole table is meant."""
+
+    village: str
+    file: str
+    line: int | None
+    cells: dict[str, str]
+    receipts: list[str]
+
+
+class StepDict(TypedDict):
+    """A question, an answer or a closing; an ``old`` one was given before the rows changed."""
+
+    step: str
+    day: str
+    by: str
+    text: str
+    old: bool
+
+
+class FlagDict(TypedDict):
+    """A flag as ``cunwu flags --format json`` prints it, and as ``generator.api`` returns it."""
+
+    flag: str
+    village: str
+    file: str
+    line: int | None
+    amount: str | None
+    message: str
+    id: str
+    state: str
+    age: int | None
+    day: str
+    dated: bool
+    village_name: str
+    title: str
+    question: str
+    likely: bool
+    rule: str
+    innocent: str
+    look_at: str
+    note: str
+    digest: str
+    rows: list[RowDict]
+    steps: list[StepDict]
+
+
+@dataclass(frozen=True, slots=True)
+class FlagReport:
+    """Those of the flags ``found`` that lie in one of ``periods`` and ``below`` one of these paths."""
+
+    found: CountyFlags
+    periods: tuple[Period, ...] = ()
+    below: tuple[str, ...] = ()
+    hides_closed: bool = False
+
+    def dicts(self) -> Iterator[FlagDict]:
+        """Yield the flags as plain values, most money first."""
+        return (flag for flag, _status in self._listed())
+
+    def _listed(self) -> Iterator[tuple[FlagDict, FlagStatus]]:
+        red_flags, names = red_flags_of(self.found.config), self._names()
+        for flag, status in self.found.flags():
+            is_hidden = self.hides_closed and status.state is FlagState.CLOSED
+            if is_hidden or not (self._is_then(flag) and self._is_there(flag)):
+                continue
+            red_flag = red_flags[flag.name]
+            values = FlagDict(
+                flag=flag.name,
+                village=flag.village,
+                file=flag.rows[0].file,
+                line=flag.rows[0].line or None,
+                amount=None if flag.amount is None else f"{flag.amount:.2f}",
+                message=flag.message,
+                id=flag.id,
+                state=status.state.value,
+                age=status.age(self.found.as_of),
+                day=(flag.day if flag.is_dated else min(flag.day, self.found.as_of)).isoformat(),
+                dated=flag.is_dated,
+                village_name=names[flag.village],
+                title=_(red_flag.title),
+                question=_(red_flag.question),
+                likely=flag.is_likely,
+                rule=red_flag.stated_rule,
+                innocent=_(red_flag.innocent),
+                look_at=_(red_flag.look_at),
+                note=status.note,
+                digest=flag.digest,
+                rows=[
+                    RowDict(
+                        village=row.village,
+                        file=row.file,
+                        line=row.line or None,
+                        cells=dict(row.cells),
+                        receipts=list(row.receipts),
+                    )
+                    for row in flag.rows
+                ],
+                steps=[_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps],
+            )
+            yield values, status
+
+    def json(self) -> Iterator[str]:
+        """Yield the parts of one list."""
+        separator = "["
+        for flag in self.dicts():
+            yield f"{separator}\n{indent(json.dumps(flag, ensure_ascii=False, indent=1), ' ')}"
+            separator = ","
+        yield "[]\n" if separator == "[" else "\n]\n"
+
+    def csv(self) -> Iterator[str]:
+        """Yield the heading and a line for each flag."""
+        yield _csv_line(_CSV_COLUMNS)
+        for flag in self.dicts():
+            rows, steps = "\n".join(_places_in_order(flag["rows"])), "\n".join(map(_step_line, flag["steps"]))
+            cells: dict[str, object] = {**flag, "rows": rows, "steps": steps, "likely": int(flag["likely"])}
+            cells["dated"] = int(flag["dated"])
+            yield _csv_line(cells[name] for name in _CSV_COLUMNS)
+
+    def text(self) -> Iterator[str]:
+        """Yield a paragraph for each flag, the notes, and the count."""
+        states = Counter({_(title): 0 for title in STATE_TITLES.values()})
+        for flag, status in self._listed():
+            states[_("重新打开") if status.reopening else status.title] += 1
+            yield without_unseen("\n  ".join(_lines(flag, status.title))) + "\n\n"
+        yield from (f"{note}\n" for note in self._unseen())
+        counts = "，".join(f"{title} {count}" for title, count in states.items() if count)
+        villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
+        offices = len(self.found.villages) - villages
+        summary = (
+            _("看了 {villages} 个村和社区、{offices} 个乡镇或县级单位，列出疑点 {count} 个")
+            if offices
+            else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
+        ).format(villages=villages, offices=offices, count=states.total())
+        yield f"{summary}{counts and '：'}{counts}\n"
+        yield from (f"{note}\n" for note in self._unlisted())
+        if gone := sum(not one.is_closed for _slug, one in self.found.gone):
+            said = _("另有 {count} 个问过、现在不再出现、还没有了结；审计网站把它们也算作没了结的。")
+            yield said.format(count=gone) + "\n"
+        yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能当作证明。") + "\n"
+
+    def warnings(self) -> Iterator[str]:
+        """Yield what makes the list incomplete or a state wrong."""
+        found = self.found
+        if found.config.settings.private_content is None:
+            yield _("这里没有不公开的目录：名单和涉及个人的规则没有比对，也看不到谁答复过、了结过")
+        for file in sorted({finding.place.file for finding in found.county.findings if finding.is_error}):
+            yield _("{file} 没有读进来，没有比对").format(file=mask_digits(file))
+        left_out = [said for one in map(found.unseen, found.villages) for said in (*one.left_out, *one.unfit)]
+        shown = left_out if len(found.villages) == 1 else left_out[:_SHOWN_REASONS]
+        yield from shown
+        if rest := len(left_out) - len(shown):
+            yield _("另有 {count} 处没有比对；用 cunwu check 查看").format(count=rest)
+        yield from found.problems
+        if found.failures:
+            yield _("程序出错 {count} 次，有的规则没有比对").format(count=len(found.failures))
+
+    def notes(self) -> Iterator[str]:
+        """Yield all that the list of flags does not show."""
+        yield from self._unseen()
+        yield from self._unlisted()
+
+    def _unlisted(self) -> Iterator[str]:
+        """Yield the sentences that count the flags which the periods leave out, and the hidden ones."""
+        flags = self.found.flags() if self.periods or self.hides_closed else ()
+        counts = Counter(
+            (self._is_then(flag), status.state is FlagState.CLOSED)
+            for flag, status in flags
+            if self._is_there(flag)
+        )
+        if count := counts[False, False]:
+            said = _("另有 {count} 个没了结的疑点不在所写的期间里，没有列出；不写期间可以看到全部。")
+            yield said.format(count=count)
+        if self.hides_closed and (count := counts[True, True]):
+            yield _("另有 {count} 个已了结的疑点没有列出。").format(count=count)
+
+    def _unseen(self) -> Iterator[str]:
+        """Yield the flags that are gone, the warnings, and what was not compared: in full for one village."""
+        found, names = self.found, self._names()
+        for slug, gone in found.gone:
+            if not gone.is_closed or not self.hides_closed:
+                steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
+                lines = (f"{names[slug]}：{gone.sentence}", gone.as_asked, *steps)
+                yield without_unseen("\n  ".join(filter(None, lines)))
+        yield from self.warnings()
+        yield from self._minutes()
+        yield from self._spot_check()
+        if len(found.villages) == 1:
+            red_flags = red_flags_of(found.config)
+            sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
+            yield from (_("没有比对的："),) if sentences else ()
+            for sentence, rules in sentences.items():
+                yield f"  {sentence}（{'；'.join(_(red_flags[name].title) for name in rules)}）"
+            return
+        reasons: Counter[str] = Counter()
+        sums: list[tuple[Decimal, str, str]] = []
+        for slug in found.villages:
+            notes = [note for note in found.unseen(slug).not_compared if not note.quotes_minutes]
+            reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
+            sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
+        yield from (
+            (_("没有比对的（只写一个村名可以看到全部：cunwu flags 村名）："),) if reasons or sums else ()
+        )
+        for amount, name, reason in sorted(sums, key=lambda one: -one[0])[:_SHOWN_SUMS]:
+            yield "  " + _("{village}，涉及 {amount} 元：{reason}").format(
+                village=name, amount=money(amount), reason=reason
+            )
+        if len(sums) > _SHOWN_SUMS:
+            yield "  " + _("还有 {count} 处涉及的钱较少").format(count=len(sums) - _SHOWN_SUMS)
+        for reason, count in reasons.most_common(_SHOWN_REASONS):
+            yield "  " + _("{count} 个村和单位：{reason}").format(count=count, reason=reason)
+        if len(reasons) > _SHOWN_REASONS:
+            yield "  " + _("还有 {count} 种情况").format(count=len(reasons) - _SHOWN_REASONS)
+
+    def _spot_check(self) -> Iterator[str]:
+        """Yield the payments that only their words let pass; of several villages, where to find them."""
+        found = self.found
+        if len(found.villages) != 1:
+            yield _("规则只认得一部分说法，换个说法就可能查不出；只写一个村名可以看到要抽查的支出。")
+        elif (check := found.unseen(next(iter(found.villages))).spot_check).largest:
+            yield without_unseen("\n  ".join((check.sentence, *check.largest)))
+
+    def _minutes(self) -> Iterator[str]:
+        """Yield what only a meeting's words let pass, by rule; of several villages, each rule's largest."""
+        found, names, red_flags = self.found, self._names(), red_flags_of(self.found.config)
+        shown = None if len(found.villages) == 1 else _SHOWN_REASONS
+        counts, largest = Counter[str](), list[NotCompared]()
+        for slug in found.villages:
+            for name, notes in minutes_by_rule(found.unseen(slug).not_compared).items():
+                counts[name] += len(notes)
+                largest += notes[:shown]
+        yield from (_("只凭会议记录里的话没有提出的（程序读不懂会议记录，要由人来读）："),) if counts else ()
+        for name, notes in minutes_by_rule(largest).items():
+            yield f"  {_(red_flags[name].title)}  [{name}]"
+            yield from (without_unseen(f"    {names[one.village]} {one.reason}") for one in notes[:shown])
+            if rest := counts[name] - len(notes[:shown]):
+                yield "    " + _("还有 {count} 处，只写一个村名可以看到全部").format(count=rest)
+
+    def _names(self) -> dict[str, str]:
+        county = self.found.county
+        names = distinct_names(county.villages, county.townships)
+        return {village.slug: names[village.folder] for village in county.villages}
+
+    def _is_then(self, flag: Flag) -> bool:
+        """Return whether the flag's day, or the period of one of its tables, overlaps one of the periods."""
+        if not self.periods:
+            return True
+        spans = [Period.holding(flag.day, "day"), *filter(None, (_period_of(row.stem) for row in flag.rows))]
+        return any(p.start <= span.end and span.start <= p.end for p in self.periods for span in spans)
+
+    def _is_there(self, flag: Flag) -> bool:
+        """Return whether one of the flag's rows is below one of the paths."""
+        files = (f"{row.file}/" for row in flag.rows)
+        return not self.below or any(file.startswith(f"{path}/") for file in files for path in self.below)
+
+
+def _period_of(stem: str) -> Period | None:
+    try:
+        return read_stem(stem)[0]
+    except ValueError:
+        return None
+
+
+def _step_dict(step: Step, *, is_old: bool) -> StepDict:
+    return StepDict(step=step.kind.value, day=step.day.isoformat(), by=step.by, text=step.text, old=is_old)
+
+
+def _step_line(step: StepDict) -> str:
+    words = " ".join(filter(None, (step["day"], step["by"], step["step"])))
+    return f"{words}{_('（改动以前的）') if step['old'] else ''}{step['text'] and '：'}{step['text']}"
+
+
+def _place(row: RowDict) -> str:
+    return f"{row['file']}:{row['line']}" if row["line"] else row["file"]
+
+
+def _places_in_order(rows: list[RowDict]) -> Iterator[str]:
+    return map(_place, in_file_order(rows, lambda row: (row["file"], row["line"] or 0)))
+
+
+def _lines(flag: FlagDict, state: str) -> Iterator[str]:
+    if flag["age"] is not None:
+        state = _("{state}，问了 {days} 天").format(state=state, days=flag["age"])
+    amount = _("{amount} 元").format(amount=money(Decimal(flag["amount"]))) if flag["amount"] else ""
+    yield "  ".join(filter(None, (amount, flag["village_name"], flag["title"], f"[{flag['flag']}]")))
+    yield flag["message"]
+    places = list({_place(row): row for row in flag["rows"]}.values())
+    yield from _places_in_order(places[:_SHOWN_ROWS])
+    if len(places) > _SHOWN_ROWS:
+        yield _("还有 {count} 行").format(count=len(places) - _SHOWN_ROWS)
+    if flag["state"] != FlagState.CLOSED:
+        yield _("要问：{question}").format(question=flag["question"])
+        yield _("也可能只是：{innocent}").format(innocent=flag["innocent"])
+    yield from map(_step_line, flag["steps"])
+    yield from filter(None, [flag["note"]])
+    yield _("{state}（编号 {id}，校验值 {digest}）").format(state=state, id=flag["id"], digest=flag["digest"])
+
+
+def _csv_line(cells: Iterable[object]) -> str:
+    return format_csv([("" if cell is None else spreadsheet_text(str(cell)) for cell in cells)])

@@ -1,0 +1,133 @@
+"""Lists every red flag, in the order of the manual."""
+
+from __future__ import annotations
+
+from generator._internal.audit.flags.balances.carried_balances import BalanceNotCarried
+from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator._internal.audit.flags.evidence import invoices
+from generator._internal.audit.flags.evidence.bank_statements import (
+    BankBalanceDiffers,
+    OnlyAtBank,
+    OnlyInLedger,
+)
+from generator._internal.audit.flags.evidence.overused_invoices import InvoiceOverused
+from generator._internal.audit.flags.income import overpaid, pay, unbooked
+from generator._internal.audit.flags.income.other_payees import PaidToOther
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
+from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
+from generator._internal.audit.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
+from generator._internal.audit.flags.lists.listed_twice import ListedTwice
+from generator._internal.audit.flags.lists.short_rates import RateBelowStandard
+from generator._internal.audit.flags.lists.votes import VotesOutOfSight
+from generator._internal.audit.flags.meetings import undecided
+from generator._internal.audit.flags.officers.changed_parties import PartyChanged
+from generator._internal.audit.flags.officers.extra_months import ExtraMonthsPaid
+from generator._internal.audit.flags.officers.head_count import MoreOfficersPaid
+from generator._internal.audit.flags.officers.own_interest import (
+    OfficerBuilder,
+    OfficerOnWelfare,
+    OfficerTenant,
+)
+from generator._internal.audit.flags.officers.taken_money import HandlerApproves, OfficerDebtor
+from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
+from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
+from generator._internal.audit.flags.payments.returned_payments import PaidAndReturned
+from generator._internal.audit.flags.payments.round_sums import RoundSum
+from generator._internal.audit.flags.payments.shared_payees import SharedPayee
+from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.payments.transfers import TransferUnmatched
+from generator._internal.audit.flags.red_flag import RedFlag
+from generator._internal.audit.flags.works.auction_ends import AuctionWithoutContract, LetToOther
+from generator._internal.audit.flags.works.better_offers import BetterOfferLost, LetBelowOffer
+from generator._internal.audit.flags.works.overruns import ContractAboveOffer, SettlementAboveContract
+from generator._internal.audit.flags.works.split_works import SplitWorks
+from generator._internal.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer, StartBeforeTender
+
+RED_FLAGS: tuple[type[RedFlag], ...] = (
+    # Payments.
+    PaidTwice,
+    PaidAgain,
+    ReceiptTwice,
+    NoReceipt,
+    RoundSum,
+    Hospitality,
+    FestivalPayouts,
+    SplitSpending,
+    OpenAdvance,
+    PaidAndReturned,
+    CashAboveLimit,
+    TransferUnmatched,
+    SharedPayee,
+    #
+    # Payments against other tables.
+    undecided.NoMeetingNamed,
+    undecided.MeetingNotOnRecord,
+    undecided.MeetingOnOtherMatter,
+    pay.PayAboveTable,
+    overpaid.ProjectOverpaid,
+    overpaid.DividendDiffers,
+    overpaid.DebtDiffers,
+    BalanceNotCarried,
+    #
+    # Money outside the books.
+    unbooked.IncomeNotBooked,
+    unbooked.CompensationNotBooked,
+    unbooked.FundNotBooked,
+    unbooked.ProjectPaymentNotBooked,
+    #
+    # Works.
+    SplitWorks,
+    SoleValidOffer,
+    BetterOfferLost,
+    LetBelowOffer,
+    LetToOther,
+    AuctionWithoutContract,
+    StartBeforeTender,
+    BuilderNotWinner,
+    PaidToOther,
+    SettlementAboveContract,
+    ContractAboveOffer,
+    #
+    # Land and ponds.
+    LetWithoutContract,
+    LongCheapLease,
+    LowRent,
+    UnpaidRent,
+    #
+    # Lists and votes.
+    LargeArea,
+    GrowingArea,
+    CollectiveFieldArea,
+    ListedTwice,
+    RateBelowStandard,
+    VotesOutOfSight,
+    #
+    # Officers.
+    OfficerDebtor,
+    HandlerApproves,
+    PartyChanged,
+    MoreOfficersPaid,
+    ExtraMonthsPaid,
+    OfficerBuilder,
+    OfficerTenant,
+    OfficerOnWelfare,
+    #
+    # The bank.
+    OnlyAtBank,
+    OnlyInLedger,
+    BankBalanceDiffers,
+    # Invoices.
+    InvoiceOverused,
+    invoices.InvoiceShort,
+    invoices.InvoiceOtherBuyer,
+    invoices.InvoiceOtherSeller,
+    invoices.InvoiceLate,
+    invoices.InvoiceInDoubt,
+    #
+    # Corrections.
+    *CORRECTION_FLAGS,
+)

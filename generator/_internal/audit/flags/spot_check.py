@@ -1,0 +1,69 @@
+"""Names the payments that raised no flag and that no other table accounts for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator._internal.audit.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
+from generator._internal.audit.flags.income.land_projects import land_projects
+from generator._internal.audit.flags.income.linked import linked_entries
+from generator._internal.audit.flags.income.pay import counts_as_pay
+from generator._internal.audit.flags.payments.likeness import total_of
+from generator._internal.audit.flags.red_flag import title_with_amount
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import subject_of
+from generator._internal.checks.figures import money
+from generator._internal.messages import _
+from generator._internal.model.flag import Flag
+
+_MOST_NAMED = 20
+# These ask why a row was changed, not what it paid for.
+_ON_CHANGES = {kind.name for kind in CORRECTION_FLAGS}
+
+
+class SpotCheck(NamedTuple):
+    """The sentence that counts such payments, and the ``largest`` of them; empty if there is none."""
+
+    sentence: str = ""
+    largest: tuple[str, ...] = ()
+
+
+def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
+    """Return the payments of a village that are left beside its ``flags``."""
+    asked = {
+        entry for flag in flags if flag.name not in _ON_CHANGES for entry in flagged_entries(flag, books)
+    }
+    linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
+    to_households = {entry for one in books.once(land_projects) for entry in one.paid}
+    rest = [
+        entry
+        for entry in books.payments
+        if entry not in linked
+        and entry not in to_households
+        and entry not in asked
+        and not (has_pay_table and counts_as_pay(entry))
+    ]
+    if not rest:
+        return SpotCheck()
+    alike: dict[object, list[LedgerEntry]] = {}
+    for entry in sorted(rest, key=lambda entry: -entry.amount):
+        alike.setdefault((entry.amount, subject_of(entry.summary)), []).append(entry)
+    largest = list(alike.values())[:_MOST_NAMED]
+    sentence = _(
+        "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点（更正的疑点、和别的村比出来的不算），"
+        "也没有对到工程、分红、借款、报酬等表里的钱。"
+        "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
+    ).format(count=len(rest), amount=money(total_of(rest)))
+    return SpotCheck(sentence, tuple(_described(own, books) for own in largest))
+
+
+def _described(alike: list[LedgerEntry], books: Books) -> str:
+    """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
+    entry = alike[0]
+    more = _("（金额相同、摘要相近的共 {count} 笔）").format(count=len(alike)) if alike[1:] else ""
+    cells = dict(row_without_officers(flagged_row(entry.row), books).cells)
+    summary = cells.get(entry.row.table.schema.name_of("lead") or "", "")
+    return " ".join((title_with_amount(entry.row, entry.amount), *summary.split())) + more

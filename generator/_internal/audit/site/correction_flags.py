@@ -1,0 +1,88 @@
+"""Lists all corrections for supervisors, each with the marks that the red flags on corrections give it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+
+from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS
+from generator._internal.audit.flags.corrections.correction_cases import correction_cases
+from generator._internal.audit.site.audit_boards import AuditScope
+from generator._internal.history.corrections.record_corrections import Correction
+from generator._internal.messages import _
+from generator._internal.model.site import Page
+from generator._internal.reports.village_summaries import FlaggedCorrection, VillageSummary
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.correction_pages import correction_view
+from generator._internal.site.village_data import VillageData
+
+CORRECTIONS = "corrections/"
+_FIRST_ROWS = 3
+
+
+def flag_rules() -> dict[str, tuple[str, str]]:
+    """Return the title and the rule of each flag; a rule is worded as a question, not a verdict."""
+    return {kind.key: (_(kind.title), _(kind.question)) for kind in CORRECTION_FLAGS}
+
+
+def correction_facts(village_data: VillageData, *, is_complete: bool = False) -> list[FlaggedCorrection]:
+    """Return a village's corrections that have a flag; if ``is_complete``, the others too."""
+    flagged = []
+    online = {} if village_data.config.settings.requires_register else village_data.corrections.logged
+    for case in correction_cases(
+        village_data.corrections.entries, village_data.checked_village.obligations, online
+    ):
+        correction, flags = case.correction, [kind.key for kind in CORRECTION_FLAGS if kind().marks(case)]
+        if flags or is_complete:
+            view = correction_view(village_data, correction, _FIRST_ROWS)
+            source = _("；").join(filter(None, (view.source, _unpublished(correction))))
+            flagged.append(
+                FlaggedCorrection(
+                    view.title, view.heading, view.reason, view.sums or view.rows, view.commit, flags, source
+                )
+            )
+    return flagged
+
+
+def _unpublished(correction: Correction) -> str:
+    """Return a note for a correction that is not in the publication log yet, else ""."""
+    return _("生成这一页时还没有发布；是否发布了、是谁改的，以公开日志为准") if correction.is_waiting else ""
+
+
+def corrections_board(
+    villages: Sequence[VillageSummary], names: Mapping[str, str], renderer: Renderer, place: AuditScope
+) -> Page:
+    """Return the audit page of corrections; villages are ordered by folder and never ranked.
+
+    ``names`` are the townships' names by folder.
+    """
+    rules = flag_rules()
+    rows = [
+        {
+            "village": village.name,
+            "township": names.get(village.township, ""),
+            **entry._asdict(),
+            "flags": [rules[flag][0] for flag in entry.flags],
+        }
+        for village in villages
+        for entry in village.details.flagged
+    ]
+    counts = flag_counts(villages)
+    content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=counts, rows=rows)
+    title = _("更正情况")
+    return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
+
+
+def flag_counts(villages: Sequence[VillageSummary]) -> list[tuple[str, str, int]]:
+    """Return each flag's title, its rule, and how many corrections have it."""
+    return flag_lines(count_flags(villages))
+
+
+def count_flags(villages: Sequence[VillageSummary]) -> Counter[str]:
+    """Return how many corrections have each flag."""
+    return Counter(flag for village in villages for entry in village.details.flagged for flag in entry.flags)
+
+
+def flag_lines(counts: Mapping[str, int]) -> list[tuple[str, str, int]]:
+    """Return each flag's title, its rule, and its count."""
+    return [(title, rule, counts.get(flag, 0)) for flag, (title, rule) in flag_rules().items()]

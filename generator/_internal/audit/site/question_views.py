@@ -1,0 +1,216 @@
+"""Puts one flag into words: as a line of the worklist, and in full with its rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from generator._internal.audit.flags.flag_log import FlagState, FlagStatus, GoneFlag, Step, StepKind
+from generator._internal.audit.flags.unseen_records import months_named
+from generator._internal.audit.site.worklist import Question, Worklist
+from generator._internal.audit.site.worklist_addresses import Addresses
+from generator._internal.audit.site.worklist_views import (
+    DetailView,
+    EntryView,
+    GoneView,
+    Link,
+    ReceiptView,
+    RowView,
+    StepView,
+)
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.flag import FlaggedRow, in_file_order
+from generator._internal.model.period import Period
+from generator._internal.records.receipt_store import look_up
+from generator._internal.site.parts.number_text import day, plain_amount
+
+STATE_LABELS = {
+    FlagState.OPEN: N_("还没问"),
+    FlagState.ASKED: N_("未答复"),
+    FlagState.ANSWERED: N_("已答复"),
+    FlagState.CLOSED: N_("已了结"),
+    FlagState.UNKNOWN: N_("看不到问过没有"),
+}
+_STEP_LABELS = {
+    StepKind.ASK: N_("问了村里"),
+    StepKind.REMIND: N_("催了答复"),
+    StepKind.ANSWER: N_("村里答复"),
+    StepKind.CLOSE: N_("了结理由"),
+}
+_ANSWER_DAYS = 15
+_ROWS_IN_LINE, MOST_ROWS = 3, 60
+
+
+class QuestionViews:
+    """Makes the views of a worklist's questions."""
+
+    def __init__(self, worklist: Worklist, addresses: Addresses) -> None:
+        self._worklist, self._to = worklist, addresses
+        self._entries: dict[str, EntryView] = {}
+
+    def entry(self, question: Question) -> EntryView:
+        """Return a flag's line, which stands in several lists."""
+        name = question.flag.id
+        if name not in self._entries:
+            self._entries[name] = self._entry(question, name)
+        return self._entries[name]
+
+    def _entry(self, question: Question, name: str) -> EntryView:
+        flag, village, status = question.flag, question.village, question.status
+        rule, url, rows = self._worklist.rules[flag.name], self._to.flag(question), self.rows(question)
+        numbered, first = _numbered(rows), rows[:_ROWS_IN_LINE]
+        links = [
+            Link(self._row_title(question, row), f"{url}#{name}-{number}")
+            for number, row in numbered
+            if row in first
+        ]
+        if len(rows) > _ROWS_IN_LINE:
+            more = _("还有 {count} 行").format(count=len(rows) - _ROWS_IN_LINE)
+            further = next((number for number, row in numbered if row not in first), 1)
+            links.append(Link(more, f"{url}#{name}-{further}"))
+        is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
+        return EntryView(
+            url=f"{url}#{name}",
+            village=Link(village.name, self._to.village(village.slug)),
+            township=self._worklist.townships.get(village.township, ""),
+            amount=plain_amount(flag.amount) if flag.amount else "",
+            question=_(rule.question),
+            rule=Link(_(rule.title), self._to.rule(flag.name)),
+            message=flag.message,
+            innocent=_(rule.innocent),
+            rows=links,
+            state=status.state.value,
+            state_title=status.reopening or _(STATE_LABELS[status.state]),
+            age=self._age(question),
+            is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
+            note=status.note,
+            last=_step(status.steps[-1]) if is_replied else None,
+            button=self._to.button(question),
+        )
+
+    def rows(self, question: Question) -> list[FlaggedRow]:
+        """Return a flag's rows, less those of villages that the reader may not see."""
+        return [row for row in question.flag.rows if row.village in self._worklist.villages]
+
+    def _row_title(self, question: Question, row: FlaggedRow) -> str:
+        table = (
+            row.title
+            if row.village == question.village.slug
+            else self._worklist.names[row.village] + row.title
+        )
+        return _("{table}第 {line} 行").format(table=table, line=row.line) if row.line else table
+
+    def _age(self, question: Question) -> str:
+        status, today = question.status, self._worklist.as_of
+        days = status.age(today)
+        if status.state is FlagState.CLOSED:
+            return _("{day}了结").format(day=day(status.steps[-1].day))
+        if days is None:
+            since = question.flag.day
+            text = _("事情过去 {days} 天") if question.flag.is_dated else _("记录截至 {day}，至今 {days} 天")
+            return text.format(days=(today - since).days, day=day(since)) if since < today else ""
+        return _since_asked(status.state, days)
+
+    def detail(self, question: Question, *, is_for_village: bool = False) -> DetailView:
+        """Return a flag in full; the village is shown no more than it needs to answer."""
+        flag, status, rows = question.flag, question.status, self.rows(question)
+        entry, name = self.entry(question), flag.id
+        return DetailView(
+            anchor=name,
+            reference=_("{id}（校验值 {digest}）").format(id=name, digest=flag.digest),
+            entry=entry._replace(rule=Link(entry.rule.title, ""), note="") if is_for_village else entry,
+            look_at="" if is_for_village else _(self._worklist.rules[flag.name].look_at),
+            rows=[
+                RowView(
+                    f"{name}-{number}",
+                    self._row_title(question, row),
+                    [(translate_term(column), text) for column, text in row.cells],
+                    "" if is_for_village else row.file,
+                    [self._receipt(question, sha256) for sha256 in row.receipts],
+                )
+                for number, row in _numbered(rows)
+            ],
+            left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
+            steps=[
+                _step(step, is_old=step in status.old_steps)
+                for step in status.all_steps
+                if not is_for_village or step.kind is not StepKind.CLOSE
+            ],
+        )
+
+    def _receipt(self, question: Question, sha256: str) -> ReceiptView:
+        stored = look_up(self._worklist.store, sha256)
+        url = self._to.receipt(question.village.slug, stored) if stored.is_sound else ""
+        return ReceiptView(url, stored.kind == "jpg")
+
+    def gone(self, slug: str, flags: Iterable[GoneFlag]) -> list[GoneView]:
+        """Return flags of a village that are no longer raised."""
+        return [self._gone(slug, gone) for gone in flags]
+
+    def _gone(self, slug: str, gone: GoneFlag) -> GoneView:
+        days = FlagStatus(gone.state, gone.asked_on).age(self._worklist.as_of)
+        return GoneView(
+            gone.id,
+            Link(self._worklist.names[slug], self._to.gone(slug, gone)),
+            gone.sentence,
+            gone.as_asked,
+            [_step(step) for step in gone.steps],
+            self._to.gone_button(slug, gone),
+            heading=_("问过、这次没有列出的"),
+            state=gone.state.value,
+            state_title=_("了结过，重新打开")
+            if gone.state is FlagState.OPEN
+            else _(STATE_LABELS[gone.state]),
+            age="" if days is None else _since_asked(gone.state, days),
+            is_overdue=_is_overdue(gone.state, days),
+        )
+
+    def gone_for_village(self, slug: str, gone: GoneFlag) -> GoneView:
+        """Return a question whose flag is gone, with no more than the village needs to answer it."""
+        rule = self._worklist.rules.get(gone.rule)
+        return self._gone(slug, gone)._replace(
+            heading=_(rule.question) if rule else _("问过、这次没有列出的"),
+            sentence=_(
+                "这件事现在没有列出：可能是有关的行改了、删了、看不到，或者后来有了退款、补记的账或会议。"
+                "它还没有了结；改过的话，请在答复里写明改了什么、为什么改。"
+            ),
+            steps=[_step(step) for step in gone.steps if step.kind is not StepKind.CLOSE],
+            button=None,
+        )
+
+
+def _is_overdue(state: FlagState, days: int | None) -> bool:
+    return state is FlagState.ASKED and (days or 0) > _ANSWER_DAYS
+
+
+def _since_asked(state: FlagState, days: int) -> str:
+    if _is_overdue(state, days):
+        return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
+    return _("问了 {days} 天").format(days=days) if days else _("今天问的")
+
+
+def _step(step: Step, *, is_old: bool = False) -> StepView:
+    title = _(_STEP_LABELS[step.kind]) + (_("（改动以前的）") if is_old else "")
+    return StepView(title, day(step.day), step.by, step.text)
+
+
+def ledger_words(worklist: Worklist, slug: str) -> str:
+    """Return how far the ledger of a village reaches that the red flags have seen."""
+    if slug not in worklist.examined:
+        return _("这次没有查成，规则看不到它。")
+    end = worklist.examined[slug].ledger_end
+    if end is None and worklist.villages[slug].kind in ("township", "county"):
+        return _("这是乡镇或县自己的公开内容。")
+    if end and (gaps := worklist.examined[slug].gaps):
+        return _("账查到 {month}，{months} 的账还没有或者暂不公开。").format(
+            month=Period.holding(end, "month").title, months=months_named(gaps)
+        )
+    return (
+        _("账查到 {month}。").format(month=Period.holding(end, "month").title)
+        if end
+        else _("没有一个月的账可查。")
+    )
+
+
+def _numbered(rows: list[FlaggedRow]) -> list[tuple[int, FlaggedRow]]:
+    """Return the rows that a flag shows in full, in their files' order, each with its anchor's number."""
+    return list(enumerate(in_file_order(rows[:MOST_ROWS], lambda row: (row.file, row.line)), 1))

@@ -1,0 +1,130 @@
+"""Chooses the villages to visit next, each with its reason. The order is no ranking."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from generator._internal.audit.flags.flag_log import FlagState
+from generator._internal.audit.site.worklist import Question, Worklist
+from generator._internal.messages import _
+from generator._internal.model.flag import short_digest
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.site.parts.number_text import plain_amount
+
+_UNANSWERED, _VANISHED, _ANSWERED, _SILENT = 3, 2, 2, 2
+_WAITING = (FlagState.OPEN, FlagState.ASKED, FlagState.UNKNOWN)
+_VILLAGES_PER_LOT, _MOST_LOTS = 100, 3
+# Three months, and the days that a village has for publishing the first of them.
+_SILENCE = timedelta(days=107)
+
+
+@dataclass(frozen=True, slots=True)
+class Visit:
+    """A village, why to go there, and what to look at."""
+
+    village: Village
+    reason: str
+    look_at: str
+
+
+def next_visits(
+    worklist: Worklist, villages: Sequence[Village], questions: Sequence[Question]
+) -> list[Visit]:
+    """Return which of ``villages`` to visit; ``questions`` are theirs, most money first."""
+    day, visits = worklist.as_of, dict[str, Visit]()
+    present = [one for one in villages if one.kind in ("village", "community") and one.is_open_on(day)]
+    gone = Counter(one.slug for one in villages for _flag in worklist.unclosed_gone(one.slug))
+    unclosed = gone + Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
+    groups = (
+        (
+            _UNANSWERED,
+            (_unanswered(worklist, q, unclosed[q.village.slug]) for q in questions if q.state in _WAITING),
+        ),
+        (_VANISHED, (_vanished(worklist.villages[slug], count) for slug, count in gone.most_common())),
+        (_ANSWERED, (_answered(worklist, q) for q in questions if q.state is FlagState.ANSWERED)),
+        (_SILENT, _silent(worklist, present)),
+    )
+    for most, candidates in groups:
+        full = len(visits) + most
+        for visit in candidates:
+            visits.setdefault(visit.village.slug, visit)
+            if len(visits) == full:
+                break
+    # The lot does not look at who is listed already, so that it stays the same for the quarter.
+    quarter = Period.holding(day, "quarter").text
+    drawn = sorted(present, key=lambda one: short_digest(worklist.seed, quarter, one.slug))
+    for village in drawn[: min(_MOST_LOTS, 1 + len(present) // _VILLAGES_PER_LOT)]:
+        listed = visits.get(village.slug)
+        visits[village.slug] = (
+            Visit(village, listed.reason + _("本季度抽签也抽到了它。"), listed.look_at)
+            if listed
+            else Visit(village, _("本季度抽签抽到，哪个村都有可能。"), _("存折、误工单，再问领钱的人"))
+        )
+    return list(visits.values())
+
+
+def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
+    matter = _matter(worklist, question, unclosed)
+    days = question.status.age(worklist.as_of)
+    if question.status.reopening:
+        reason = _("{matter}，{state}。").format(matter=matter, state=question.status.reopening)
+    elif question.state is FlagState.OPEN:
+        reason = _("{matter}，还没问。").format(matter=matter)
+    elif question.state is FlagState.UNKNOWN:
+        reason = _("{matter}，看不到问过、了结过没有。").format(matter=matter)
+    elif days is None:
+        reason = _("{matter}，看不到哪天问过。").format(matter=matter)
+    elif not days:
+        reason = _("{matter}，今天刚问。").format(matter=matter)
+    else:
+        reason = _("{matter}，问了 {days} 天没有答复。").format(matter=matter, days=days)
+    return Visit(
+        question.village, reason + question.flag.caveat, _(worklist.rules[question.flag.name].look_at)
+    )
+
+
+def _matter(worklist: Worklist, question: Question, unclosed: int) -> str:
+    """Return the matter to begin with; among several it is named, as others may share its state."""
+    amount = plain_amount(question.flag.amount) if question.flag.amount else ""
+    if unclosed == 1:
+        return _("有一件涉及 {amount} 元的事").format(amount=amount) if amount else _("有一件事")
+    is_unknown = question.state is FlagState.UNKNOWN
+    total = _("共列出 {count} 件事。") if is_unknown else _("共 {count} 件事没有了结。")
+    first = _("先看「{title}」（涉及 {amount} 元）") if amount else _("先看「{title}」")
+    title = _(worklist.rules[question.flag.name].title)
+    return total.format(count=unclosed) + first.format(title=title, amount=amount)
+
+
+def _vanished(village: Village, count: int) -> Visit:
+    reason = _("问过的 {count} 件事这次没有列出，还没有了结。").format(count=count)
+    return Visit(village, reason, _("那几行改了没有、为什么改，原始单据"))
+
+
+def _answered(worklist: Worklist, question: Question) -> Visit:
+    return Visit(
+        question.village,
+        _("有答复，还没有核实。") + question.flag.caveat,
+        _(worklist.rules[question.flag.name].look_at),
+    )
+
+
+def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
+    """Yield the villages that the rules cannot see, the longest silent first."""
+    ends = {slug: examined.ledger_end for slug, examined in worklist.examined.items()}
+    for village in sorted(villages, key=lambda one: ends.get(one.slug) or date.min):
+        end = ends.get(village.slug)
+        if village.slug not in ends:
+            reason = _("这次没有查成，规则看不到它。")
+        elif worklist.as_of - (end or village.valid_from or date.min) <= _SILENCE:
+            continue
+        elif end is None:
+            reason = _("没有一个月的账可查，规则看不到它。")
+        else:
+            reason = _("{month}以后没有账可查，规则看不到它。").format(
+                month=Period.holding(end, "month").title
+            )
+        yield Visit(village, reason, _("账本、存折"))

@@ -1,0 +1,150 @@
+"""Gathers the villages' flags, and where each stands, into one list."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.audit.flags.find_flags import (
+    VillageFlags,
+    by_money,
+    county_flags,
+    missing_log,
+    red_flags_of,
+    village_flags,
+)
+from generator._internal.audit.flags.flag_log import FlagLog, FlagState, FlagStatus, GoneFlag, read_flag_log
+from generator._internal.audit.flags.red_flag import RedFlag
+from generator._internal.checks.books.village_books import Books
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _
+from generator._internal.model.flag import Flag, NotCompared
+from generator._internal.model.period import Period
+from generator._internal.model.village import Village
+from generator._internal.records.find_files import County
+from generator._internal.records.receipt_store import ReceiptStore, store_of
+from generator._internal.site.parts.pagination import township_titles
+
+
+class ExaminedVillage(NamedTuple):
+    """What the red flags found in one village, what was said about it, and its ledger's last day and gaps."""
+
+    found: VillageFlags
+    log: FlagLog
+    ledger_end: date | None
+    gaps: tuple[Period, ...] = ()
+
+
+def examine(books: Books) -> ExaminedVillage:
+    """Return all that the worklist needs of one village."""
+    ends = (month.end for month in books.months if month.start <= books.as_of)
+    log = read_flag_log(books.village, books.config, books.as_of)
+    return ExaminedVillage(village_flags(books), log, max(ends, default=None), tuple(books.gaps))
+
+
+class Question(NamedTuple):
+    """A flag, its village, and where it stands."""
+
+    flag: Flag
+    village: Village
+    status: FlagStatus
+
+    @property
+    def state(self) -> FlagState:
+        """Return whose turn it is."""
+        return self.status.state
+
+    @property
+    def names_others(self) -> bool:
+        """Return whether one of its rows is another village's."""
+        return self.flag.names_others
+
+
+@dataclass(frozen=True, slots=True)
+class Worklist:
+    """The ``questions`` about ``villages``, most money first. Villages go by slug, townships by folder.
+
+    A village that is not among the ``examined`` could not be read. ``gone`` are flags that have steps and are
+    no longer raised, ``names`` those of all villages of the county, and ``seed`` draws the lots.
+    """
+
+    as_of: date
+    seed: str
+    villages: Mapping[str, Village]
+    townships: Mapping[str, str]
+    names: Mapping[str, str]
+    rules: Mapping[str, RedFlag]
+    store: ReceiptStore | None
+    examined: Mapping[str, ExaminedVillage]
+    notices: list[str] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)
+    not_compared: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
+    gone: dict[str, Sequence[GoneFlag]] = field(default_factory=dict)
+
+    def unclosed_gone(self, slug: str) -> list[GoneFlag]:
+        """Return the flags of a village that are gone though nobody has closed them."""
+        return [flag for flag in self.gone.get(slug, ()) if not flag.is_closed]
+
+
+def gather_worklist(
+    config: CountyConfig,
+    county: County,
+    examined: Mapping[str, ExaminedVillage],
+    as_of: date,
+    seed: str,
+    *,
+    is_shown: Callable[[Village], bool] = lambda _village: True,
+    together: VillageFlags | None = None,
+) -> Worklist:
+    """Return the worklist of the villages that are shown; ``together`` are the county's flags, if known."""
+    together = together or county_flags((one.found for one in examined.values()), config)
+    villages = {village.slug: village for village in county.villages if is_shown(village)}
+    folders = {village.township for village in villages.values()}
+    worklist = Worklist(
+        as_of,
+        seed,
+        villages,
+        {folder: name for folder, name in township_titles(county.townships).items() if folder in folders},
+        {village.slug: village.name for village in county.villages},
+        red_flags_of(config),
+        store_of(config.settings),
+        {slug: examined[slug] for slug in villages if slug in examined},
+    )
+    flags: dict[str, list[Flag]] = {}
+    notes: dict[str, list[NotCompared]] = {}
+    for flag in together.flags:
+        flags.setdefault(flag.village, []).append(flag)
+    for note in together.not_compared:
+        notes.setdefault(note.village, []).append(note)
+    for slug, own in worklist.examined.items():
+        raised = own.log.named([*own.found.flags, *flags.get(slug, ())])
+        worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
+        found = own.found
+        worklist.not_compared[slug] = (
+            *found.not_compared,
+            *notes.get(slug, ()),
+            *missing_log(slug, found, config),
+        )
+        if gone := own.log.gone(
+            raised, is_unsure=bool(found.left_out), standing=found.standing, unfit=found.unfit
+        ):
+            worklist.gone[slug] = gone
+    worklist.questions.sort(key=lambda question: by_money(question.flag))
+    return replace(worklist, notices=_notices(worklist, config, together))
+
+
+def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -> list[str]:
+    """Return what makes the whole list incomplete, or a state in it wrong."""
+    examined, notices = worklist.examined.values(), []
+    if config.settings.private_content is None:
+        notices.append(_("这里没有不公开的目录：名单和涉及个人的规则没有比对，也看不到谁答复过、了结过"))
+    if unread := len(worklist.villages) - len(examined):
+        notices.append(_("有 {count} 个村这次没有查成，它们的事不在这里。").format(count=unread))
+    if failures := len(together.failures) + sum(len(one.found.failures) for one in examined):
+        notices.append(_("程序出错 {count} 次，有的规则没有比对").format(count=failures))
+    if damaged := [worklist.names[slug] for slug, one in worklist.examined.items() if one.log.problems]:
+        text = _("{village}等 {count} 个村的问答记录里有没算上的行，各村的页上写了原因。")
+        notices.append(text.format(village=damaged[0], count=len(damaged)))
+    return notices

@@ -1,0 +1,356 @@
+"""Renders the worklist's pages, for the audit site and for the desk."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from math import ceil
+from pathlib import Path
+
+from generator._internal.audit.flags.flag_log import FlagState, GoneFlag
+from generator._internal.audit.flags.ordered_notes import ordered_notes
+from generator._internal.audit.site.question_views import STATE_LABELS, QuestionViews, ledger_words
+from generator._internal.audit.site.visits import Visit, next_visits
+from generator._internal.audit.site.worklist import Question, Worklist
+from generator._internal.audit.site.worklist_addresses import Addresses, Selection
+from generator._internal.audit.site.worklist_views import (
+    CoverageRow,
+    Link,
+    RuleView,
+    VillageView,
+    VisitView,
+    WorklistView,
+)
+from generator._internal.messages import _
+from generator._internal.model.flag import minutes_by_rule
+from generator._internal.model.site import Page
+from generator._internal.model.village import Village
+from generator._internal.site.renderer import Renderer
+
+STYLES, SCRIPT = "worklist.css", "worklist.js"
+_FLAGS_PER_PAGE, _VILLAGES_PER_PAGE = 40, 200
+_LATELY_CLOSED, _FLAGS_PER_VISIT = 3, 5
+
+
+def asset_content(name: str) -> bytes:
+    """Return the style sheet or the script."""
+    return Path(__file__).with_name(name).read_bytes()
+
+
+class WorklistPages:
+    """Makes each page for the address that ``addresses`` give it; ``place`` names all that is listed."""
+
+    def __init__(self, worklist: Worklist, addresses: Addresses, renderer: Renderer, place: str = "") -> None:
+        self._worklist, self._to, self._renderer = worklist, addresses, renderer
+        self._place = place or _("全县")
+        self._views = QuestionViews(worklist, addresses)
+        self._visits: dict[str, list[Visit]] = {}
+        self._scopes: dict[tuple[str, str], list[Question]] = {}
+        self.by_village: dict[str, list[Question]] = {}
+        for question in worklist.questions:
+            township, rule = question.village.township, question.flag.name
+            self.by_village.setdefault(question.village.slug, []).append(question)
+            for scope in {("", ""), (township, ""), ("", rule), (township, rule)}:
+                self._scopes.setdefault(scope, []).append(question)
+
+    def within(self, scope: Selection) -> Sequence[Question]:
+        """Return the questions of a township and rule, of whatever state."""
+        return self._scopes.get((scope.township, scope.rule), ())
+
+    def raised_rules(self, township: str = "") -> list[str]:
+        """Return the names of the red flags that raise something."""
+        return [name for name in self._worklist.rules if (township, name) in self._scopes]
+
+    def selections(self, scope: Selection) -> Iterator[Selection]:
+        """Yield every page of a township or rule that a link leads to."""
+        for state in ("", *FlagState):
+            selection = replace(scope, state=state)
+            if not state or self._selected(selection) or self.gone_in(selection):
+                yield from (replace(selection, page=page) for page in self._page_numbers(selection))
+
+    def _selected(self, selection: Selection) -> list[Question]:
+        wanted = {selection.state} if selection.state else set(FlagState) - {FlagState.CLOSED}
+        return [question for question in self.within(selection) if question.state in wanted]
+
+    def gone_in(self, scope: Selection) -> list[tuple[str, GoneFlag]]:
+        """Return the flags of a tab that are gone, each with its village's slug."""
+        return [
+            (slug, gone)
+            for slug in (() if scope.rule else self._worklist.gone)
+            if scope.township in ("", self._worklist.villages[slug].township)
+            for gone in self._worklist.gone[slug]
+            if (gone.state == scope.state if scope.state else not gone.is_closed)
+        ]
+
+    def _page_numbers(self, selection: Selection) -> range:
+        count = max(1, ceil(len(self._selected(selection)) / _FLAGS_PER_PAGE))
+        return range(1, 1 + (count if selection.township else min(count, self._to.most_pages or count)))
+
+    def visits(self, township: str) -> list[Visit]:
+        """Return the villages to visit in a township, or in all."""
+        if township not in self._visits:
+            villages = [one for one in self._worklist.villages.values() if township in ("", one.township)]
+            questions = self.within(Selection(township=township))
+            self._visits[township] = next_visits(self._worklist, villages, questions)
+        return self._visits[township]
+
+    def listing(self, selection: Selection) -> Page:
+        """Return one page of the worklist; beyond the last, that one."""
+        worklist, to, numbers = self._worklist, self._to, self._page_numbers(selection)
+        page, first = min(max(selection.page, 1), numbers[-1]), replace(selection, page=1)
+        selected, everything = self._selected(selection), self.within(selection)
+        counts = Counter[str](question.state for question in everything)
+        unlisted = self.gone_in(replace(selection, state=""))
+        counts.update(gone.state for _slug, gone in unlisted)
+        counts[FlagState.CLOSED] += len(self.gone_in(replace(selection, state=FlagState.CLOSED)))
+        counts[""] = counts.total() - counts[FlagState.CLOSED]
+        gone = self.gone_in(selection) if page == 1 else []
+        titles = {"": _("没了结的"), **{state.value: _(label) for state, label in STATE_LABELS.items()}}
+        if any(one.status.reopening for one in everything) or any(
+            gone.state is FlagState.OPEN for _slug, gone in unlisted
+        ):
+            titles[FlagState.OPEN] = _("还没问或重新打开")
+        unknown = counts[FlagState.UNKNOWN]
+        if not unknown and selection.state != FlagState.UNKNOWN:
+            del titles[FlagState.UNKNOWN]
+        elif unknown == len(everything) and not selection.state:
+            titles = {"": _("全部")}
+        elif unknown:
+            titles[""] = _("没了结或看不到的")
+        closed = [question for question in everything if question.state is FlagState.CLOSED]
+        closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
+        rule = _(worklist.rules[selection.rule].title) if selection.rule else ""
+        is_front = not first.state and page == 1
+        view = WorklistView(
+            heading=self._heading(selection.township, rule, counts[""], unknown),
+            as_of=worklist.as_of,
+            notices=worklist.notices,
+            tabs=[
+                (self._link(title, replace(first, state=key), first, not key or counts[key] > 0), counts[key])
+                for key, title in titles.items()
+            ],
+            township=worklist.townships.get(selection.township, _("全部乡镇")),
+            townships=self._township_choices(first),
+            rule=rule or _("全部规则"),
+            rules=self._rule_choices(first),
+            entries=[
+                self._views.entry(one) for one in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
+            ],
+            left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
+            pages=[Link(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
+            closed=[self._views.entry(one) for one in closed[:_LATELY_CLOSED] if is_front],
+            gone=[one for slug, flag in gone for one in self._views.gone(slug, [flag])],
+            visits=[self._visit(visit) for visit in self.visits(selection.township)],
+            villages=self.village_counts[selection.township],
+            visits_url=to.visits(selection.township),
+            coverage_url=to.coverage(1),
+            rules_url=to.rule(),
+            unlisted=len(unlisted),
+        )
+        words = (worklist.townships.get(first.township), rule, first.state and titles[first.state])
+        title = " · ".join(filter(None, (_("要问的事"), *words, str(page) if page > 1 else "")))
+        return self._page("worklist.html.j2", to.listing(selection), title, view=view)
+
+    @cached_property
+    def village_counts(self) -> Counter[str]:
+        """Return the number of villages and communities by township, and under "" of all."""
+        villages = (one for one in self._worklist.villages.values() if one.kind in ("village", "community"))
+        return Counter(township for one in villages for township in {"", one.township})
+
+    def _heading(self, township: str, rule: str, count: int, unknown: int) -> str:
+        place = self._worklist.townships.get(township, self._place)
+        place = _("{place}「{rule}」").format(place=place, rule=rule) if rule else place
+        heading = _("{place} {count} 件事还没问清") if count else _("{place}现在没有列出要问的事")
+        heading = _("{place}列出 {count} 件事") if unknown else heading
+        return heading.format(place=place, count=count)
+
+    def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> Link:
+        return Link(title, self._to.listing(target) if exists or target == here else "", target == here)
+
+    def _township_choices(self, here: Selection) -> list[Link]:
+        kept = here if self._to.combines else Selection()
+        townships = {"": _("全部乡镇"), **self._worklist.townships}
+        return [
+            Link(title, self._to.listing(replace(kept, township=folder)), folder == here.township)
+            for folder, title in (townships.items() if len(townships) > 1 + self._to.combines else ())
+        ]
+
+    def _rule_choices(self, here: Selection) -> list[Link]:
+        kept, rules = here if self._to.combines else Selection(), self._worklist.rules
+        # Without townships and rules at once, a rule leads to its list for the whole county.
+        suffix = _("（全县）") if here.township and not self._to.combines else ""
+        everything = replace(here, rule="") if self._to.combines else Selection(township=here.township)
+        return [
+            Link(_("全部规则"), self._to.listing(everything), not here.rule),
+            *(
+                Link(
+                    _(rules[name].title) + suffix,
+                    self._to.listing(replace(kept, rule=name)),
+                    name == here.rule,
+                )
+                for name in self.raised_rules(kept.township)
+            ),
+        ]
+
+    def _visit(self, visit: Visit, *, has_entries: bool = False) -> VisitView:
+        village = visit.village
+        own = self.by_village.get(village.slug, ()) if has_entries else ()
+        unclosed = [question for question in own if question.state is not FlagState.CLOSED]
+        return VisitView(
+            Link(village.name, self._to.village(village.slug)),
+            self._worklist.townships.get(village.township, ""),
+            visit.reason,
+            visit.look_at,
+            [self._views.entry(question) for question in unclosed[:_FLAGS_PER_VISIT]],
+            len(unclosed[_FLAGS_PER_VISIT:]),
+            self._views.gone(village.slug, self._worklist.unclosed_gone(village.slug)),
+        )
+
+    def visit_sheet(self, township: str) -> Page:
+        """Return the visits to print."""
+        title = _("{place}走访单").format(place=self._worklist.townships.get(township, self._place))
+        return self._page(
+            "worklist_visits.html.j2",
+            self._to.visits(township),
+            title,
+            heading=title,
+            notices=self._worklist.notices,
+            as_of=self._worklist.as_of,
+            visits=[self._visit(visit, has_entries=True) for visit in self.visits(township)],
+            lot=_("抽签每季度一次，种子取自不公开的名单仓库。")
+            if self._worklist.seed
+            else _("抽签每季度一次。名单仓库里没有本季度以前的记录可作种子，所以别人也算得出抽到哪个村。"),
+            script=self._to.asset(SCRIPT),
+        )
+
+    def village(self, village: Village) -> Page:
+        """Return a village's flags with their rows, and what could not be compared there."""
+        worklist, own = self._worklist, self.by_village.get(village.slug, ())
+        notes = worklist.not_compared.get(village.slug, ())
+        examined = worklist.examined.get(village.slug)
+        view = VillageView(
+            _("{village}要问的事").format(village=village.name),
+            [self._views.detail(question) for question in own],
+            notices=(*examined.log.problems, *examined.found.left_out, *examined.found.unfit)
+            if examined
+            else (),
+            gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
+            ledger=ledger_words(worklist, village.slug),
+            spot_check=examined.found.spot_check if examined else None,
+            not_compared=[
+                (sentence, _("、").join(_(worklist.rules[name].title) for name in names))
+                for sentence, names in ordered_notes(notes).items()
+            ],
+            minutes=[
+                (_(worklist.rules[name].title), [note.reason for note in quoting])
+                for name, quoting in minutes_by_rule(notes).items()
+            ],
+        )
+        return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
+
+    def question(self, question: Question, *, is_for_village: bool = False) -> Page:
+        """Return one flag in full; the village is shown no more than it needs to answer."""
+        detail = self._views.detail(question, is_for_village=is_for_village)
+        heading = _("问{village}的事") if is_for_village else _("{village}要问的事")
+        detail = detail._replace(entry=detail.entry._replace(button=None))
+        view = VillageView(heading.format(village=question.village.name), [detail])
+        return self._page("worklist_village.html.j2", self._to.flag(question), view.heading, view=view)
+
+    def gone(self, village: Village, flag: GoneFlag, *, is_for_village: bool = False) -> Page:
+        """Return one flag that is no longer raised."""
+        if is_for_village:
+            heading, gone = _("问{village}的事"), self._views.gone_for_village(village.slug, flag)
+        else:
+            heading, gone = _("{village}要问的事"), self._views.gone(village.slug, [flag])[0]
+        view = VillageView(heading.format(village=village.name), (), gone=[gone._replace(button=None)])
+        return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
+
+    @cached_property
+    def gone_by_rule(self) -> dict[str, list[bool]]:
+        """Return whether each flag that is gone is closed, by its red flag; under "" if that is unknown."""
+        found: dict[str, list[bool]] = {"": []}
+        for gone in (one for own in self._worklist.gone.values() for one in own):
+            found.setdefault(gone.rule if gone.rule in self._worklist.rules else "", []).append(
+                gone.is_closed
+            )
+        return found
+
+    @cached_property
+    def rule_views(self) -> dict[str, RuleView]:
+        """Return each red flag with its counts, by name."""
+        notes = self._worklist.not_compared.values()
+        lacking = Counter(name for own in notes for name in {note.name for note in own})
+        views = {}
+        for name, rule in self._worklist.rules.items():
+            raised = self.within(Selection(rule=name))
+            states = Counter(question.state for question in raised)
+            gone = self.gone_by_rule.get(name, ())
+            views[name] = RuleView(
+                _(rule.title),
+                self._to.rule(name),
+                _(rule.question),
+                [
+                    (_("规则"), rule.stated_rule),
+                    (_("为什么问"), _(rule.why)),
+                    (_("也许只是"), _(rule.innocent)),
+                    (_("去看什么"), _(rule.look_at)),
+                ],
+                len(raised),
+                None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
+                lacking[name],
+                self._to.listing(Selection(rule=name)) if raised else "",
+                len(gone),
+                sum(gone),
+            )
+        return views
+
+    def rule(self, name: str = "") -> Page:
+        """Return the page of a red flag, or the list of all."""
+        url = self._to.rule(name)
+        if name:
+            return self._page(
+                "worklist_rule.html.j2", url, self.rule_views[name].title, rule=self.rule_views[name]
+            )
+        return self._page(
+            "worklist_rules.html.j2",
+            url,
+            _("规则和误报"),
+            rules=list(self.rule_views.values()),
+            unplaced=self.gone_by_rule[""],
+        )
+
+    @cached_property
+    def coverage_rows(self) -> list[list[CoverageRow]]:
+        """Return what could not be compared in each village, page by page."""
+        worklist = self._worklist
+        rows = [
+            CoverageRow(
+                Link(village.name, self._to.village(slug)),
+                worklist.townships.get(village.township, ""),
+                ledger_words(worklist, slug),
+                str(len({note.name for note in worklist.not_compared.get(slug, ())}))
+                if slug in worklist.examined
+                else _("全部"),
+            )
+            for slug, village in worklist.villages.items()
+        ]
+        return [rows[start:][:_VILLAGES_PER_PAGE] for start in range(0, len(rows) or 1, _VILLAGES_PER_PAGE)]
+
+    def coverage(self, page: int) -> Page:
+        """Return one page on what could not be compared; beyond the last, that one."""
+        chunks = self.coverage_rows
+        page = min(max(page, 1), len(chunks))
+        pages = [Link(str(n), self._to.coverage(n), n == page) for n in range(1, len(chunks) + 1)]
+        url = self._to.coverage(page)
+        return self._page(
+            "worklist_coverage.html.j2", url, _("哪些没能比对"), rows=chunks[page - 1], pages=pages
+        )
+
+    def _page(self, template: str, url: str, title: str, **context: object) -> Page:
+        # The desk's addresses begin at its root, and need no way up.
+        base = "" if url.startswith("/") else url
+        styles = "../" * base.count("/") + self._to.asset(STYLES)
+        content = self._renderer.content(template, base, home=self._to.listing(Selection()), **context)
+        return Page(url, title, title, f'<link rel="stylesheet" href="{styles}">\n{content}')

@@ -1,0 +1,289 @@
+"""Runs the incremental build of a whole county, from source files to static sites."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.audit.builder.build_worklist import write_worklist
+from generator._internal.builder.build_lock import LOCK_TIMEOUT, build_lock
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.build_report import BuildReport
+from generator._internal.builder.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
+from generator._internal.builder.config_cache import (
+    LoadedConfig,
+    cached_config,
+    cached_villages,
+    layout_digest,
+)
+from generator._internal.builder.find_changes import find_changed_villages, open_roots
+from generator._internal.builder.flag_cache import FlagCache
+from generator._internal.builder.forget_purged import PurgedListsError, forget_purged, predates_erasure
+from generator._internal.builder.jobs import BuildContext, BuildResult, VillageJob
+from generator._internal.builder.loaded_program import require_unchanged_program
+from generator._internal.builder.portal.build_portal import PortalVillage, write_portal
+from generator._internal.builder.portal.portal_context import PortalContext
+from generator._internal.builder.scan_other_files import has_stray_folders, other_file_leaks
+from generator._internal.builder.village_output import manifest_at, village_files
+from generator._internal.builder.workers.executors import BuildExecutor, ProcessPool
+from generator._internal.builder.write_output import require_own_output, write_files
+from generator._internal.config.engine_version import engine_of, engine_version, is_older
+from generator._internal.config.settings import Settings, lists_folder
+from generator._internal.git.repository_health import require_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
+from generator._internal.reports.finding_json import masked
+from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
+from generator._internal.system.cache_database import (
+    CacheDatabase,
+    DamagedCacheError,
+    delete_database,
+    open_database,
+)
+from generator._internal.system.cache_file import write_bytes_atomic
+from generator._internal.system.disk_errors import build_disk_errors
+from generator._internal.system.file_stats import digest, racy_threshold
+from generator._internal.system.verbose import log_step
+
+__all__ = ["BuildPaths", "run_build"]
+
+
+def run_build(
+    root: Path,
+    paths: BuildPaths,
+    *,
+    as_of: date | Callable[[Settings], date],
+    executor: BuildExecutor | None = None,
+    workers: int = 1,
+    is_whole: bool = False,
+    progress: Callable[[int, int, str], None] = lambda done, total, name: None,
+    lock_timeout: float = LOCK_TIMEOUT,
+    notify: Callable[[str], None] = lambda text: None,
+    today: date | None = None,
+) -> BuildReport:
+    """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
+
+    Pages of unchanged villages are trusted; ``is_whole`` hashes every record and every village's pages.
+    ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
+    the same folder is waited for, ``lock_timeout`` seconds at most. ``notify`` receives notices for the
+    operator. ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever
+    ``as_of`` says.
+    """
+
+    def run_steps() -> BuildReport:
+        with build_disk_errors(str(paths.flags)):
+            paths.flags.parent.mkdir(parents=True, exist_ok=True)
+        with open_database(paths.cache) as cache, ExitStack() as stack:
+            log_step(_("读设置和各村的名称"))
+            build = _Build(root, paths, as_of, notify, cache, stack, today)
+            if not build.finds_leaks_beside_villages():
+                log_step(_("看哪些村有变化"))
+                jobs = build.find_jobs(is_whole=is_whole)
+                build.remove_gone_villages()
+                log_step(_("生成有变化的村"))
+                build.write_villages(jobs, executor or ProcessPool(workers), progress)
+                # The portal needs the memory that the jobs took.
+                del jobs
+                build.collect_findings()
+                log_step(_("生成县的门户和审计页"))
+                build.write_portal()
+            return build.report
+
+    with build_lock(paths.states, lock_timeout=lock_timeout, notify=notify):
+        require_own_output(root, (paths.site, paths.audit, paths.states.parent))
+        forget_purged(root, paths)
+        try:
+            return run_steps()
+        except PurgedListsError as purged:
+            forget_purged(root, paths, purged.folder)
+        except DamagedCacheError:
+            # The next try must not meet a purge of lists as well.
+            forget_purged(root, paths, lists_folder(root))
+            delete_database(paths.cache)
+            delete_database(paths.flags)
+        try:
+            return run_steps()
+        except DamagedCacheError as error:
+            # Even a new cache fails, so the fault is the folder's.
+            with build_disk_errors(str(paths.cache)):
+                raise OSError(0, str(error)) from error
+
+
+class _Build:
+    """The steps of one build, and what they share: the county, the cache and the report."""
+
+    def __init__(
+        self,
+        root: Path,
+        paths: BuildPaths,
+        as_of: date | Callable[[Settings], date],
+        notify: Callable[[str], None],
+        cache: CacheDatabase,
+        stack: ExitStack,
+        today: date | None,
+    ) -> None:
+        """Load the county's configuration and list its villages, while git compares the records."""
+        self._paths, self._cache = paths, cache
+        before = racy_threshold()
+        self._loaded = _checked_config(root, cache, before, notify)
+        self._config = config = self._loaded.config
+        # The folder of the lists of persons is known only from the settings, loaded from this cache.
+        if predates_erasure(root, paths, config.settings.lists_folder):
+            raise PurgedListsError(config.settings.lists_folder)
+        self._roots = open_roots(config.settings, before, stack)
+        self._layout = layout_digest(self._loaded, before)
+        self._county = cached_villages(self._loaded, cache, self._layout)
+        self._sites = BuiltSites(cache)
+        day = as_of if isinstance(as_of, date) else as_of(config.settings)
+        self._context = BuildContext(
+            config, self._loaded.digest, day, paths.site, paths.states, self._county.townships
+        )
+        if today != day and not config.settings.is_demo:
+            self._context = replace(self._context, today=today)
+        self._flags = FlagCache(stack.enter_context(open_database(paths.flags)), day)
+        self.report = BuildReport()
+
+    def finds_leaks_beside_villages(self) -> bool:
+        """Return whether files that belong to no village hold personal data: then nothing is written."""
+        key = digest((self._layout, self._context.as_of))
+        if not self._cache.get_json("clean scan", key):
+            self.report.errors = other_file_leaks(self._config, self._county, self._context.as_of)
+            if self._layout and not self.report.errors and not has_stray_folders(self._config, self._county):
+                self._cache.replace_json("clean scan", key, True)
+        return bool(self.report.errors)
+
+    def find_jobs(self, *, is_whole: bool) -> list[VillageJob]:
+        """Return the villages that may have changed; after a refused publication that is every village."""
+        is_whole = is_whole or not self._paths.overview.is_file()
+        jobs = list(
+            find_changed_villages(
+                self._county,
+                self._context,
+                self._roots,
+                self._sites,
+                self._cache,
+                is_whole=is_whole,
+                has_flags=self._flags.is_current,
+            )
+        )
+        self.report.unchanged = len(self._county.villages) - len(jobs)
+        return jobs
+
+    def write_villages(
+        self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
+    ) -> None:
+        """Let ``executor`` run the jobs, and record each site that is valid afterwards."""
+        discard_foreign_cache(self._context.templates)
+        by_slug = {job.village.slug: job for job in jobs}
+        # Without its inputs, a village that fails or is killed halfway gets a job again in the next build.
+        self._sites.save({slug: replace(job.former, inputs="") for slug, job in by_slug.items()})
+        self._flags.forget(by_slug)
+        write_bytes_atomic(str(self._paths.overview), b"")
+        for done, result in enumerate(executor.run_jobs(jobs, self._context), start=1):
+            self.report.add(result)
+            if isinstance(result, BuildResult):
+                job = by_slug[result.slug]
+                # A file that changed during the build, or just before, may not be what the inputs describe.
+                is_stable = all(content_root.stat_digest(job.village.folder) for content_root in self._roots)
+                site = replace(result.site, inputs=job.inputs if is_stable else "")
+                self._sites.save({result.slug: site})
+                if result.flags:
+                    self._flags.save(result.slug, site, result.flags)
+            progress(done, len(jobs), result.slug if isinstance(result, BuildResult) else result.name)
+        self.report.failures.sort(key=lambda failure: failure.slug)
+        self.report.withheld.sort(key=lambda withheld: withheld.slug)
+
+    def remove_gone_villages(self) -> None:
+        """Remove the sites of villages whose folders no longer exist."""
+        output, built = self._paths.site, self._sites.names() - {PORTAL, AUDIT}
+        if self._sites.get(PORTAL) is NEVER_BUILT:
+            # The cache is new, but the site may not be.
+            manifests = manifest_at(output / MANIFEST).parts
+            built |= {part.partition("/")[0] for part in manifests if part[:1].isalnum()}
+        for slug in built - {village.slug for village in self._county.villages}:
+            files = village_files(output, slug, self._config.settings.languages)
+            self.report.removed += write_files(output, [], files).removed
+            self._sites.forget(slug)
+        self._flags.forget(self._flags.digests().keys() - {village.slug for village in self._county.villages})
+
+    def collect_findings(self) -> None:
+        """Report the findings of the county's folders and of every village, built now or earlier."""
+        findings, report = self._county.findings, self.report
+        report.errors = [masked(finding) for finding in findings if finding.is_error]
+        report.warnings = len(findings) - len(report.errors)
+        report.errors += [error for withheld in report.withheld for error in withheld.errors]
+        # What an earlier build found in a village that could not be built now may be fixed since.
+        stale = report.unbuilt
+        for village in (village for village in self._county.villages if village.slug not in stale):
+            site = self._sites.get(village.slug)
+            report.errors += site.errors
+            report.warnings += site.warnings
+            report.reminders += site.reminders
+
+    def write_portal(self) -> None:
+        """Write the county's portal and the audit site."""
+        paths, state = self._paths, self._roots[0].state
+        context = PortalContext(
+            site=paths.site,
+            audit=paths.audit,
+            work=paths.states / "downloads",
+            cache=self._context.templates,
+            as_of=self._context.as_of,
+            setup=self._loaded.digest,
+            engine=self._loaded.engine,
+            head=state.head if state else "",
+            is_shallow=bool(state and state.is_shallow),
+            unbuilt=tuple(sorted(self.report.unbuilt)),
+        )
+        villages = list(self._portal_villages())
+        lists = self._roots[-1].state
+        lists_head = lists.head if lists and lists.head != context.head else ""
+        front, flags = write_worklist(self._config, self._county, context, self._flags, lists_head)
+        written = write_portal(self._config, self._county, villages, context, self._sites, self._cache, front)
+        self.report.changed += written.changed + flags.changed
+        self.report.removed += written.removed + flags.removed
+
+    def _portal_villages(self) -> Iterator[PortalVillage]:
+        """Yield each village that has a site; one that could not be built now keeps its earlier pages."""
+        output, languages = self._paths.site, self._config.settings.languages
+        stale = self.report.unbuilt
+        for village in self._county.villages:
+            slug, site, leftovers = village.slug, self._sites.get(village.slug), ""
+            if slug in stale:
+                files = village_files(output, slug, languages)
+                leftovers = digest(sorted(name for name in files if (output / name).is_file()))
+            if site.summary:
+                yield PortalVillage(slug, site.summary, site.root, leftovers)
+
+
+def _checked_config(
+    root: Path, cache: CacheDatabase, before: int, notify: Callable[[str], None]
+) -> LoadedConfig:
+    """Return the configuration of a county that is safe to build; raises SetupError."""
+    require_unchanged_program(PACKAGE_FOLDER)
+    try:
+        loaded = cached_config(root, cache, before)
+    except SetupError:
+        _warn_of_old_engine(root, engine_version(), notify)
+        raise
+    _warn_of_old_engine(root, loaded.engine, notify)
+    if loaded.config.settings.lacks_lists:
+        notify(_("这里没有名单的仓库，不查名单，网页上也不显示"))
+    require_git(root, loaded.config.settings.content)
+    require_private_root(loaded.config)
+    require_receipt_store(loaded.config)
+    return loaded
+
+
+def _warn_of_old_engine(root: Path, engine: str, notify: Callable[[str], None]) -> None:
+    """Warn where the repository was made for a newer program, which may know more settings than this one."""
+    wanted = engine_of(root)
+    if is_older(engine, wanted):
+        warning = _("提醒：这里的程序是 {engine}，仓库是给 {made} 的。请先升级这里的程序，再生成、发布")
+        notify(warning.format(engine=engine, made=wanted))

@@ -1,0 +1,220 @@
+"""The county's configuration and its list of villages, cached while none of their files changes."""
+
+from __future__ import annotations
+
+import io
+import os
+import pickle
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, fields, is_dataclass
+from datetime import date
+from decimal import Decimal
+from enum import Enum
+from operator import attrgetter
+from pathlib import Path
+from typing import Any, ClassVar, TypeVar
+
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.digests import ENGINE, SETUP, config_digest, site_chapters
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.engine_version import engine_version
+from generator._internal.model.village import Contact, Village
+from generator._internal.records.find_files import County, sorted_entries, walk_county
+from generator._internal.system.cache_database import (
+    CacheDatabase,
+    DamagedCacheError,
+    memory_database,
+    open_database,
+)
+from generator._internal.system.file_stats import (
+    StatUnreliableError,
+    digest,
+    file_stat_digest,
+    racy_threshold,
+    tree_stats,
+)
+
+_CONFIG, _VILLAGES = "config", "villages"
+# What HistoryCache and LogCache keep.
+_HISTORIES = ("history", "history of folder", "log", "log of folder")
+_DEEPEST = 12
+_VALUE_TYPES = (date, Decimal, frozenset, type(Path()))
+_VALUE_MODULES = ("generator", "datetime", "decimal", "builtins", "pathlib")
+_Value = TypeVar("_Value")
+
+
+@dataclass(frozen=True, slots=True)
+class LoadedConfig:
+    """The county's configuration, the digest of its files and of the engine, and the engine's version."""
+
+    config: CountyConfig
+    digest: str
+    engine: str
+
+
+def read_config(root: Path) -> LoadedConfig:
+    """Return the configuration below ``root``, read from its files; raises SetupError."""
+    from generator._internal.checks.registry import require_valid_checks
+
+    config = load_config(root, needs_private=False)
+    require_valid_checks(config.catalogue)
+    return LoadedConfig(config, config_digest(root), engine_version())
+
+
+def cached_config(root: Path, cache: CacheDatabase, before: int) -> LoadedConfig:
+    """Return ``read_config(root)``, cached unless a file changed after ``before`` (ns); raises SetupError."""
+    key = _config_key(root, before)
+    loaded = _config_in(cache, key)
+    if loaded is None:
+        loaded = read_config(root)
+        # A missing private content folder may be there next time, and a file may have changed while it was
+        # read.
+        if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before):
+            _store(cache, _CONFIG, key, loaded)
+    return loaded
+
+
+def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> County:
+    """Return the county's villages; ``key`` is the ``layout_digest``."""
+    county = _load(cache, _VILLAGES, key, County)
+    if county is None:
+        county = walk_county(loaded.config)
+        # ``stand_ins`` come from the git history, which the key does not cover.
+        if key and not county.stand_ins:
+            _store(cache, _VILLAGES, key, county)
+    return county
+
+
+def load_county(root: Path) -> tuple[CountyConfig, County]:
+    """Return configuration and villages, from the last build's cache where it is valid; raises SetupError."""
+    path, before = BuildPaths.below(root).cache, racy_threshold()
+    loaded = county = None
+    if path.is_file():
+        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
+            loaded = _config_in(cache, _config_key(root, before))
+            county = _load(cache, _VILLAGES, layout_digest(loaded, before), County) if loaded else None
+    config = loaded.config if loaded else load_config(root)
+    return config, county or walk_county(config)
+
+
+def copied_histories(root: Path) -> tuple[CacheDatabase, str] | None:
+    """Return the last build's histories in memory, and its configuration's digest; None if there are none."""
+    path = BuildPaths.below(root).cache
+    if path.is_file():
+        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
+            copy = memory_database()
+            for kind in _HISTORIES:
+                for name, value in cache.items(kind):
+                    copy.put(kind, name, value)
+            return copy, config_digest(root)
+    return None
+
+
+def layout_digest(loaded: LoadedConfig, before: int) -> str:
+    """Return a digest of the roots down to each village.yaml; "" where file stats are unreliable."""
+    public, private = loaded.config.settings.content, loaded.config.settings.private_content
+    try:
+        layout = [*_layout(str(public), before, "village.yaml")]
+        layout += _layout(str(private), before, "") if private is not None else ()
+    except (OSError, StatUnreliableError):
+        return ""
+    return digest((loaded.digest, layout))
+
+
+def _layout(root: str, before: int, village_file: str) -> Iterator[object]:
+    """Yield names and stats of all that is in ``root`` or in a township's folder."""
+    for top_folder in sorted_entries(root):
+        if top_folder.name == ".git":
+            continue
+        yield top_folder.path
+        for entry in (
+            sorted_entries(top_folder.path) if top_folder.is_dir(follow_symlinks=False) else [top_folder]
+        ):
+            yield entry.name
+            if not entry.is_dir(follow_symlinks=False):
+                yield file_stat_digest(entry.path, before)
+            elif village_file and os.access(path := f"{entry.path}/{village_file}", os.F_OK):
+                yield file_stat_digest(path, before)
+
+
+def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
+    loaded = _load(cache, _CONFIG, key, LoadedConfig)
+    if loaded is None:
+        return None
+    roots = (loaded.config.settings.content, loaded.config.settings.private_content)
+    return loaded if all(root is None or root.is_dir() for root in roots) else None
+
+
+def _config_key(root: Path, before: int) -> str:
+    """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
+    stats: list[object] = [str(root), sys.version]
+    try:
+        for path in (ENGINE, *site_chapters(), *(root / name for name in SETUP)):
+            if path.is_dir():
+                stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
+            else:
+                stats.append(file_stat_digest(str(path), before) if path.exists() else None)
+    except StatUnreliableError:
+        return ""
+    for folder in sys.path:
+        # The name of an installed library's folder holds its version.
+        names = os.listdir(folder) if os.path.isdir(folder) else []  # noqa: PTH112, PTH208
+        stats += sorted(name for name in names if name.endswith(".dist-info"))
+    return digest(stats)
+
+
+def _by_constructor(kind: type) -> Callable[[Any], tuple[type, Any]]:
+    values = attrgetter(*(field.name for field in fields(kind)))
+    return lambda value: (kind, values(value))
+
+
+class _ValuesPickler(pickle.Pickler):
+    """Pickles villages as calls of their constructor, which load faster than a dataclass's state."""
+
+    dispatch_table: ClassVar = {kind: _by_constructor(kind) for kind in (Village, Contact)}  # type: ignore[misc]
+
+    def reducer_override(self, value: object) -> Any:
+        """Pickle an enum's member by its value: early Python 3.11 calls ``getattr``, which is not loaded."""
+        return (type(value), (value.value,)) if isinstance(value, Enum) else NotImplemented
+
+
+class _ValuesUnpickler(pickle.Unpickler):
+    """Loads plain values only, so that a forged cache cannot run code."""
+
+    def find_class(self, module: str, name: str) -> Any:
+        """Return a class of plain values, or raise UnpicklingError."""
+        found = super().find_class(module, name) if module.partition(".")[0] in _VALUE_MODULES else None
+        if isinstance(found, type):
+            is_ours = module.startswith("generator.")
+            if found in _VALUE_TYPES or (
+                is_ours and (is_dataclass(found) or issubclass(found, Enum | tuple))
+            ):
+                return found
+        raise pickle.UnpicklingError(f"{module}.{name}")
+
+
+def pickled_values(value: object) -> bytes:
+    """Return plain values, and dataclasses of them, as bytes."""
+    pickled = io.BytesIO()
+    _ValuesPickler(pickled, protocol=5).dump(value)
+    return pickled.getvalue()
+
+
+def unpickled_values(pickled: bytes) -> object:
+    """Return what ``pickled_values`` was given; None if that was more than plain values."""
+    try:
+        return _ValuesUnpickler(io.BytesIO(pickled)).load()
+    except pickle.UnpicklingError:
+        return None
+
+
+def _store(cache: CacheDatabase, kind: str, key: str, value: object) -> None:
+    cache.replace_all(kind, key, pickled_values(value))
+
+
+def _load(cache: CacheDatabase, kind: str, key: str, expected: type[_Value]) -> _Value | None:
+    pickled = cache.get(kind, key) if key else None
+    value = unpickled_values(pickled) if pickled else None
+    return value if isinstance(value, expected) else None

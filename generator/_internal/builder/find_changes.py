@@ -1,0 +1,131 @@
+"""Decides, without reading a record, which villages may have changed since the last build."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+from generator._internal.builder.built_sites import BuiltSite, BuiltSites
+from generator._internal.builder.jobs import BuildContext, VillageJob
+from generator._internal.builder.write_output import is_unchanged
+from generator._internal.config.settings import Settings
+from generator._internal.git.queries import HeadState, known_folder_of, read_head_state
+from generator._internal.git.work_tree import index_digests, uncommitted_in_background
+from generator._internal.history.history_cache import HistoryCache, PackedHistory
+from generator._internal.history.log_cache import LogCache
+from generator._internal.model.finding import SetupError
+from generator._internal.records.find_files import County
+from generator._internal.records.receipt_store import receipt_stat, store_of
+from generator._internal.site.village.related_villages import VillageRelations
+from generator._internal.system.cache_database import CacheDatabase
+from generator._internal.system.file_stats import StatUnreliableError, digest, tree_stats
+
+
+class ContentRoot:
+    """The public or the private content folder. Git starts comparing it at once, and ends with ``stack``.
+
+    Size and time are not trusted for a file that changed after ``before`` (ns).
+    """
+
+    def __init__(self, path: Path, state: HeadState | None, before: int, stack: ExitStack) -> None:
+        self.state, self._path, self._before = state, path, before
+        self.uncommitted: dict[str, list[str]] = {}
+        self._index: dict[str, str] = {}
+        if state is not None:
+            self._wait_for_git = stack.enter_context(uncommitted_in_background(path, state.prefix))
+
+    def ask_git(self, folders: set[str], cache: CacheDatabase, kind: str) -> None:
+        """Sort git's answers by the villages' ``folders``; the index is listed only when it has changed."""
+        if self.state is None:
+            return
+        key = digest((str(self._path), self.state.index))
+        self._index = cache.get_json(kind, key) or {}
+        if not self._index:
+            self._index = index_digests(self._path)
+            cache.replace_json(kind, key, self._index)
+        for path in self._wait_for_git() if self._index else [""]:
+            if folder := known_folder_of(path, "", folders):
+                self.uncommitted.setdefault(folder, []).append(path)
+            elif path.endswith("/") or not path:
+                # A whole township is untracked, or the whole root.
+                self.uncommitted |= {name: [f"{name}/"] for name in folders if name.startswith(path)}
+
+    def digest(self, folder: str) -> str:
+        """Return a digest that changes with any file of a village: from git where it can, else from stats."""
+        return (folder not in self.uncommitted and self._index.get(folder)) or self.stat_digest(folder)
+
+    def stat_digest(self, folder: str) -> str:
+        """Return a digest of the stats of a village's files, "" where the stats are unreliable."""
+        path = f"{self._path}/{folder}"
+        try:
+            return digest(tree_stats(path, self._before, depth=1)) if os.path.isdir(path) else "none"  # noqa: PTH112
+        except StatUnreliableError:
+            return ""
+
+
+def open_roots(settings: Settings, before: int, stack: ExitStack) -> list[ContentRoot]:
+    """Return the public folder and, where the county has one, the private folder; raises SetupError."""
+    roots = [ContentRoot(settings.content, read_head_state(settings.content), before, stack)]
+    if settings.private_content is not None:
+        state = None
+        # Pages show nothing of the private history, so a damaged one only costs time.
+        with suppress(SetupError):
+            state = read_head_state(settings.private_content)
+        roots.append(ContentRoot(settings.private_content, state, before, stack))
+    return roots
+
+
+def find_changed_villages(
+    county: County,
+    context: BuildContext,
+    roots: list[ContentRoot],
+    sites: BuiltSites,
+    cache: CacheDatabase,
+    *,
+    is_whole: bool,
+    has_flags: Callable[[str, BuiltSite], bool] = lambda _slug, _site: True,
+) -> Iterator[VillageJob]:
+    """Yield a job for each village whose inputs differ from the cached ones; with ``is_whole``, for all.
+
+    The worker then compares contents, and builds only if they differ too. A village that is otherwise
+    unchanged is read again unless it ``has_flags``. Raises SetupError where git fails.
+    """
+    config, public = context.config, roots[0]
+    folders = {village.folder for village in county.villages}
+    relations = VillageRelations(county, context.as_of)
+    display_path = config.display_path(config.settings.content)
+    history = HistoryCache(config.settings.content, display_path, public.state, cache, context.setup)
+    log = LogCache(config, folders, cache, context.setup)
+    head, is_shallow = (public.state.head, public.state.is_shallow) if public.state else ("", False)
+    for number, content_root in enumerate(roots):
+        content_root.ask_git(folders, cache, f"git index {number}")
+    for village in county.villages:
+        folder, links, site = village.folder, relations.of(village), sites.get(village.slug)
+        files = [content_root.digest(folder) for content_root in roots]
+        uncommitted = public.uncommitted.get(folder, [])
+        history_key = (bool(head), is_shallow, history.digests.get(folder), uncommitted)
+        # A village's metadata is among its files; a township office's comes from township.yaml.
+        identity = village if village.kind == "township" else folder
+        superiors = relations.superiors_of(village)
+        inputs_without_log = digest((context.inputs_digest, identity, links, superiors, files, history_key))
+        inputs = inputs_without_log + log.digest(folder) if all(files) else ""
+        is_same = site.inputs == inputs or (
+            site.inputs == inputs_without_log and site.foresaw(log.first_line(folder))
+        )
+        is_current = not is_whole and bool(inputs) and is_same and _is_current(site, context)
+        if not is_current or not has_flags(village.slug, site):
+            changed = frozenset(f"{display_path}/{path}" for path in uncommitted)
+            packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
+            yield VillageJob(village, inputs, links, packed, site, superiors, is_current)
+
+
+def _is_current(site: BuiltSite, context: BuildContext) -> bool:
+    """Return whether the day, the receipts and the manifest on disk still fit the cached site."""
+    store = store_of(context.config.settings) if site.receipts else None
+    return (
+        site.holds_on(context.as_of)
+        and all(receipt_stat(store, receipt) == stat for receipt, stat in site.receipts.items())
+        and is_unchanged(context.output, site.stats)
+    )

@@ -1,0 +1,47 @@
+"""Finds the villages whose built pages are out of date with the data files on disk."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.built_sites import built_site
+from generator._internal.builder.digests import records_digest
+from generator._internal.builder.forget_purged import predates_erasure
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import UNBUILT
+from generator._internal.publish.releases.kept_villages import SiteChange
+from generator._internal.records.find_files import list_files
+from generator._internal.system.cache_database import DamagedCacheError, open_database
+
+
+def outdated_folders(paths: BuildPaths, change: SiteChange) -> list[str] | None:
+    """Return the folders of the outdated villages; None where the build's cache is not that of this site.
+
+    A village whose records are the logged ones and whose pages are the served ones is not looked at.
+    """
+    with suppress(DamagedCacheError):
+        if paths.cache.is_file():
+            if predates_erasure(change.config.root, paths, change.config.settings.lists_folder):
+                return [village.folder for village in change.county.villages]
+            return _outdated(paths, change)
+    return None
+
+
+def _outdated(paths: BuildPaths, change: SiteChange) -> list[str] | None:
+    unbuilt, outdated = change.built.named(UNBUILT), []
+    with open_database(paths.cache, read_only=True) as cache:
+        for village in change.county.villages:
+            manifest_name = f"{village.slug}/{MANIFEST}"
+            root_hash = change.built.parts.get(manifest_name)
+            is_served = root_hash is not None and root_hash == change.former.parts.get(manifest_name)
+            if village.slug in unbuilt or (is_served and village.folder not in change.changes):
+                continue
+            site = built_site(cache, village.slug)
+            if root_hash is not None and (site.root != root_hash or not site.records):
+                return None
+            files = (file for file in list_files(village, change.config).all_files if not file.is_private)
+            digests = [(file.display_path, change.records.get(file.display_path, "")) for file in files]
+            if root_hash is None or site.records != records_digest(digests):
+                outdated.append(village.folder)
+    return outdated

@@ -1,0 +1,142 @@
+"""Finds the outdated page groups of the portal and the audit site, and rewrites them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from generator._internal.builder.built_sites import AUDIT, PORTAL, BuiltSite, BuiltSites
+from generator._internal.builder.jobs import manifest_path
+from generator._internal.builder.portal.page_groups import SiteTarget, recorded_groups, write_changed_groups
+from generator._internal.builder.portal.portal_context import PortalContext
+from generator._internal.builder.write_output import WriteResult, is_unchanged, write_files
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest
+from generator._internal.model.site import File
+from generator._internal.records.find_files import County
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, digest_of_villages
+from generator._internal.system.cache_database import CacheDatabase
+from generator._internal.system.packed_text import digest_of, pack_text
+
+_AGGREGATES = "aggregate"
+
+
+@dataclass(frozen=True, slots=True)
+class PortalVillage:
+    """The portal's view of one village: its summary as packed JSON, and the root of its manifest.
+
+    Of a village that could not be built now, ``leftovers`` is a digest of the files that are left.
+    """
+
+    slug: str
+    summary: bytes
+    root: str
+    leftovers: str = ""
+
+
+def write_portal(
+    config: CountyConfig,
+    county: County,
+    villages: Sequence[PortalVillage],
+    context: PortalContext,
+    sites: BuiltSites,
+    cache: CacheDatabase,
+    worklist: str = "",
+) -> WriteResult:
+    """Write the portal, the theme's assets and the audit site, each only where its inputs changed.
+
+    The villages' sites must be written already: the portal's search reads their titles from there.
+    ``worklist`` is the content with which the audit site opens.
+    """
+    unbuilt = (f"{village.slug} {village.leftovers}" for village in villages if village.leftovers)
+    failed = [village for village in county.villages if village.slug in context.unbuilt]
+    summaries = digest_of(
+        context.setup,
+        repr((county.townships, [(one.slug, one.name) for one in failed])),
+        *(village.summary for village in villages),
+        *unbuilt,
+    )
+    roots, day = digest_of("".join(village.root for village in villages)), context.as_of.isoformat()
+    # Downloads hold the records themselves.
+    pages = digest_of(summaries, roots, day) if config.settings.has_downloads else summaries
+    inputs = {
+        PORTAL: digest_of(pages, roots, json.dumps(context.facts())),
+        AUDIT: digest_of(summaries, day, worklist),
+    }
+    folders = {PORTAL: context.site, AUDIT: context.audit}
+    intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stats)}
+    stale = [name for name in folders if name not in intact or sites.get(name).source_digest != inputs[name]]
+    if not stale:
+        return WriteResult({}, 0, 0)
+    manifest, portal = partial(_manifest, villages, context), sites.get(PORTAL)
+    recorded = recorded_groups(portal)
+    if stale == [PORTAL] and PORTAL in intact and recorded.get("pages") == pages:
+        # Only files inside villages changed, so the portal needs nothing but a new manifest.
+        written = write_files(context.site, [manifest(recorded["files"])], ())
+        stats = {**portal.stats, **written.stats}
+        sites.save({PORTAL: replace(portal, source_digest=inputs[PORTAL], stats=stats)})
+        return written
+    from generator._internal.builder.portal.portal_renderer import PortalRenderer
+
+    summary_cache = SummaryCache()
+    by_slug = {village.slug: village for village in county.villages}
+    unpacked = [
+        VillageSummary(
+            village.summary,
+            summary_cache,
+            village.leftovers,
+            None if village.leftovers else by_slug[village.slug],
+            context.as_of,
+        )
+        for village in villages
+    ]
+    aggregates = AggregateCache(cache, partial(digest_of_villages, context.setup))
+    renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember, failed)
+    results = []
+    for name in stale:
+        groups, downloads = renderer.portal() if name == PORTAL else (renderer.board(worklist), {})
+        built = BuiltSite(inputs[name], context.as_of, summary=pack_text(json.dumps({"pages": pages})))
+        target = SiteTarget(name, folders[name], sites)
+        results.append(
+            write_changed_groups(target, groups, built, downloads, manifest if name == PORTAL else None)
+        )
+    renderer.keep()
+    aggregates.save(is_all=len(stale) == len(folders))
+    return WriteResult(
+        {}, sum(result.changed for result in results), sum(result.removed for result in results)
+    )
+
+
+def _manifest(villages: Iterable[PortalVillage], context: PortalContext, files: Mapping[str, str]) -> File:
+    """Return the manifest of the whole site: the portal's ``files``, and the root of each village's."""
+    parts = {manifest_path(village.slug): village.root for village in villages}
+    return File(MANIFEST, Manifest(dict(files), parts, context.facts()).content())
+
+
+class AggregateCache:
+    """Sums over a township's villages, cached under the ``digest`` of their name and those villages."""
+
+    def __init__(self, cache: CacheDatabase, digest: Callable[[str, Sequence[VillageSummary]], str]) -> None:
+        self._cache, self._digest = cache, digest
+        self._values = dict(cache.items(_AGGREGATES))
+        self._unused = set(self._values)
+
+    def remember(
+        self, name: str, villages: Sequence[VillageSummary], make: Callable[[Sequence[VillageSummary]], Any]
+    ) -> Any:
+        """Return ``make(villages)``, as JSON gives it back."""
+        key = self._digest(name, villages)
+        self._unused.discard(key)
+        if key not in self._values:
+            self._values[key] = json.dumps(make(villages)).encode("ascii")
+            self._cache.put(_AGGREGATES, key, self._values[key])
+        return json.loads(self._values[key])
+
+    def save(self, *, is_all: bool) -> None:
+        """Drop the unused sums, provided that both sites were planned and so asked for all that they need."""
+        for key in self._unused if is_all else ():
+            self._cache.delete(_AGGREGATES, key)

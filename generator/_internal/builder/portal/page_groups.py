@@ -1,0 +1,112 @@
+"""Writes the portal and the audit site in groups of pages, each rendered only when its inputs change.
+
+A site's *record* is its BuiltSite in the build cache.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any, TypeAlias
+
+from generator._internal.builder.built_sites import BuiltSite, BuiltSites
+from generator._internal.builder.village_output import manifest_at
+from generator._internal.builder.write_output import (
+    FileStat,
+    WriteResult,
+    file_stat,
+    is_unchanged,
+    partial_files,
+    write_files,
+)
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.site import File
+from generator._internal.system.packed_text import pack_text, unpack_text
+
+# A file before it is made: its path, and what makes it.
+LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
+
+
+@dataclass(frozen=True, slots=True)
+class PageGroup:
+    """Files rendered together; ``key`` is the digest of their inputs, ``name`` unique in the site."""
+
+    name: str
+    key: str
+    make: Callable[[], Iterable[LazyFile]]
+
+
+@dataclass(frozen=True, slots=True)
+class SiteTarget:
+    """A site that is written group by group below ``folder``; its record is called ``name``."""
+
+    name: str
+    folder: Path
+    states: BuiltSites
+
+
+def recorded_groups(site: BuiltSite) -> dict[str, Any]:
+    """Return the summary of the portal's or audit site's record: "groups", "files" and "pages"."""
+    return dict(json.loads(unpack_text(site.summary))) if site.summary else {}
+
+
+def write_changed_groups(
+    target: SiteTarget,
+    page_groups: Iterable[PageGroup],
+    built_site: BuiltSite,
+    beside: Mapping[str, str],
+    last: Callable[[Mapping[str, str]], File] | None = None,
+) -> WriteResult:
+    """Write the groups that differ from what is on disk, then save ``built_site`` as the site's record.
+
+    ``beside`` maps other files, already on disk, to their SHA-256. ``last`` makes the manifest from the
+    SHA-256 of all other files.
+    """
+    former = target.states.get(target.name)
+    recorded = recorded_groups(former)
+    groups, unchanged, pending = {}, dict[str, FileStat](), list[LazyFile]()
+    for group in page_groups:
+        key, paths = recorded.get("groups", {}).get(group.name, ("", ()))
+        stats = {path: former.stats[path] for path in paths}
+        if key == group.key and is_unchanged(target.folder, stats):
+            unchanged |= stats
+        else:
+            files = list(group.make())
+            pending += files
+            paths = [path for path, _make in files]
+        groups[group.name] = [group.key, paths]
+    digests = {path: recorded["files"][path] for path in unchanged} if last else {}
+    digests |= beside
+    earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
+    written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
+    stats = unchanged | written.stats | {path: file_stat(target.folder / path) for path in beside}
+    summary = pack_text(json.dumps(recorded_groups(built_site) | {"groups": groups, "files": digests}))
+    target.states.save({target.name: replace(built_site, stats=stats, summary=summary)})
+    return written
+
+
+def _begin(target: SiteTarget, former: BuiltSite, paths: Iterable[str]) -> set[str]:
+    """Record that ``paths`` are being written, and return the files that earlier builds may have left.
+
+    If this build is killed, the next one finds its files, and their unfinished copies, by that record.
+    """
+    earlier = set(former.stats or manifest_at(target.folder / MANIFEST).files)
+    target.states.save({target.name: BuiltSite(stats=dict.fromkeys({*earlier, *paths}, (-1, -1)))})
+    return earlier if former.source_digest else {*earlier, *partial_files(target.folder, earlier)}
+
+
+def _render(
+    files: Iterable[LazyFile],
+    digests: dict[str, str],
+    make_manifest: Callable[[Mapping[str, str]], File] | None,
+) -> Iterator[File]:
+    for path, make in files:
+        content = make()
+        if make_manifest is not None:
+            digests[path] = hashlib.sha256(content).hexdigest()
+        yield File(path, content)
+    if make_manifest is not None:
+        yield make_manifest(digests)

@@ -1,0 +1,140 @@
+"""Plans the page groups of the portal and the audit site; a page is rendered only when it is written."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property, partial
+from pathlib import Path
+from typing import Any
+
+from generator._internal.audit.site.audit_site import audit_plan
+from generator._internal.builder.portal.page_groups import LazyFile, PageGroup
+from generator._internal.builder.portal.portal_context import PortalContext
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.model.site import File, Page, Site, page_path
+from generator._internal.model.village import Township, Village
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
+from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
+from generator._internal.site.mkdocs.assets import public_files, theme_files
+from generator._internal.site.mkdocs.manual import reading_pages
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
+from generator._internal.site.portal.portal_site import portal_plans
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.county_search import TitlesOf
+from generator._internal.site.search.village_search import TITLES, search_url
+
+
+class PortalRenderer:
+    """Makes the lazy page groups of the portal and the audit site."""
+
+    def __init__(
+        self,
+        config: CountyConfig,
+        townships: Sequence[Township],
+        summaries: Sequence[VillageSummary],
+        context: PortalContext,
+        remember: Remember,
+        unbuilt: Sequence[Village] = (),
+    ) -> None:
+        root = config.root
+        self._config, self._townships, self._summaries = config, townships, summaries
+        self._context, self._remember, self._unbuilt = context, remember, unbuilt
+        self._page_renderer = PageRenderer(root, config.settings, context.cache, context.setup)
+        self._renderer = Renderer(root / "site_config" / "theme", context.cache)
+
+    def portal(self) -> tuple[list[PageGroup], dict[str, str]]:
+        """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""
+        downloads = self._downloads()
+        plans = portal_plans(
+            self._config,
+            self._townships,
+            self._summaries,
+            self._renderer,
+            self._titles,
+            downloads,
+            reading_pages(),
+            self._remember,
+            self._unbuilt,
+        )
+        groups = [
+            self._group(page_group, site, language)
+            for language, site, page_groups in plans
+            for page_group in page_groups
+        ]
+        download_digests = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
+        return [*groups, self._static_group("assets", self._public)], download_digests
+
+    def board(self, worklist: str = "") -> list[PageGroup]:
+        """Return the audit site's page groups; its front page begins with the content ``worklist``."""
+        config = self._config
+        titles = {item.name: item.title for item in config.catalogue.latest()}
+        allowed = load_allowances(config.root).entries
+        as_of = self._context.as_of
+        plan = audit_plan(
+            self._townships, self._summaries, as_of, self._renderer, titles, allowed, self._remember, worklist
+        )
+        groups = [self._group(page_group, plan.site, None) for page_group in plan.parts]
+        return [*groups, self._static_group("assets", lambda: self._assets)]
+
+    def keep(self) -> None:
+        """Cache the rendered page frames for later builds."""
+        self._page_renderer.keep()
+
+    def _group(self, page_group: CachedPageGroup, site: Site, language: Language | None) -> PageGroup:
+        def make() -> list[LazyFile]:
+            with use_language(language):
+                return [self._lazy_file(entry, site, language) for entry in page_group.make()]
+
+        key = digest_of_villages(self._context.setup, repr(page_group.inputs), page_group.villages)
+        return PageGroup(page_group.name, key, make)
+
+    def _lazy_file(self, entry: LazyPage | File, site: Site, language: Language | None) -> LazyFile:
+        if isinstance(entry, File):
+            return entry.path, partial(_content, entry)
+        url, make = entry
+        return page_path(url), partial(self._rendered, make, site, language)
+
+    def _rendered(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
+        with use_language(language):
+            return self._page_renderer.print(site, make())
+
+    def _static_group(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:
+        """Return a group of files that depend on the configuration alone."""
+        key = digest_of_villages(self._context.setup, name, ())
+        return PageGroup(name, key, lambda: [(file.path, partial(_content, file)) for file in files()])
+
+    @cached_property
+    def _assets(self) -> tuple[File, ...]:
+        return theme_files(self._config.root, self._config.settings, self._page_renderer)
+
+    def _public(self) -> tuple[File, ...]:
+        return (*self._assets, *public_files(self._page_renderer, self._assets, self._config.languages))
+
+    def _titles(self, prefix: str) -> TitlesOf:
+        return partial(_titles_at, self._context.site / prefix)
+
+    def _downloads(self) -> Downloads:
+        if not self._config.settings.has_downloads:
+            return NO_DOWNLOADS
+        from generator._internal.builder.portal.county_downloads import write_downloads
+
+        context = self._context
+        return write_downloads(self._config, context.site, context.work, context.as_of)
+
+
+def _content(file: File) -> bytes:
+    return file.content
+
+
+def _titles_at(site: Path, slug: str) -> Mapping[str, Any] | None:
+    """Return the list of titles that a village's site holds; None where it has none."""
+    try:
+        titles: Mapping[str, Any] = json.loads((site / search_url(f"{slug}/") / TITLES).read_bytes())
+    except FileNotFoundError:
+        return None
+    return titles

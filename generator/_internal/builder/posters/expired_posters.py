@@ -1,0 +1,66 @@
+"""Deletes posters with personal names once their display period has ended."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.config.county_config import load_config
+from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.system.atomic_write import write_atomic
+
+# A JSON file in the posters' folder: path to SHA-256 for each poster of a list ("" if it has no names).
+NOTE = ".lists"
+
+
+def note_poster(root: Path, path: Path, *, has_names: bool) -> None:
+    """Note that the poster of a list was written to ``path``."""
+    notes = _notes(root) | {str(path.resolve()): _sha256(path) if has_names else ""}
+    write_atomic(BuildPaths.below(root).posters / NOTE, json.dumps(notes, sort_keys=True).encode())
+
+
+def clear_posters(root: Path, today: date) -> Iterator[Path]:
+    """Delete and yield the posters with names whose display has ended by today's register.
+
+    In the usual folder a poster without a note is taken to have names: earlier releases wrote no notes.
+    """
+    notes = _notes(root)
+    usual = {str(path.resolve()) for path in BuildPaths.below(root).posters.glob("*.pdf")}
+    paths = [Path(name) for name in sorted(usual | set(notes)) if notes.get(name) != ""]
+    if not (paths := [path for path in paths if path.is_file()]):
+        return
+    config = load_config(root, needs_private=False)
+    registers = PublicationRegisters(config)
+    for path in paths:
+        # A file that was written over since is not ours.
+        is_ours = str(path) in usual or _sha256(path) == notes[str(path)]
+        if is_ours and _is_over(path.stem.rpartition("-")[0], registers, today):
+            path.unlink()
+            yield path
+
+
+def _is_over(name: str, registers: PublicationRegisters, today: date) -> bool:
+    """Return whether ``name``, written slug-item-stem, is a list that no display, now or later, covers."""
+    for item in registers.config.catalogue.latest():
+        slug, separator, file_stem = name.partition(f"-{item.name}-")
+        if separator and item.is_private:
+            span = registers.spans(slug, date.max).get((item.name, file_stem))
+            return (span is None or span[1] < today) and registers.hides_more(
+                item.name, file_stem, is_displayed=True
+            )
+    return False
+
+
+def _notes(root: Path) -> dict[str, str]:
+    with suppress(OSError, ValueError, TypeError):
+        return dict(json.loads((BuildPaths.below(root).posters / NOTE).read_bytes()))
+    return {}
+
+
+def _sha256(path: Path) -> str:
+    return hashlib.sha256(path.read_bytes()).hexdigest()

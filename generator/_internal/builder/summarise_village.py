@@ -1,0 +1,103 @@
+"""Extracts from a rendered village the summary that the portal and the audit site need."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Sequence
+
+from generator._internal.audit.site.correction_flags import correction_facts
+from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.model.site import Site
+from generator._internal.reports.village_summaries import LateRecord, SummaryDetails, UnpublishedItem
+from generator._internal.site.feeds.correction_feeds import correction_news
+from generator._internal.site.households.household_comparison import household_facts
+from generator._internal.site.portal.township_page import newest_books
+from generator._internal.site.search.village_search import TITLES, search_url
+from generator._internal.site.village.home_page import expected_items
+from generator._internal.site.village_data import VillageData
+
+
+def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
+    """Return what the portal and the audit site show of the village whose site is ``site``."""
+    return obligation_details(village_data.checked_village, len(village_data.corrections.entries))._replace(
+        titles=titles_digest(site),
+        flagged=correction_facts(village_data, is_complete=True),
+        news=correction_news(village_data),
+        per_household=household_facts(village_data),
+        books=newest_books(village_data),
+        unpublished=_unpublished(village_data),
+    )
+
+
+def _unpublished(village_data: VillageData) -> list[UnpublishedItem]:
+    """Return what the village's calendar misses past a suggested day: ledgers first, then the newest."""
+    expected = expected_items(village_data)
+    missing: dict[str, list[Obligation]] = {}
+    for one in sorted(village_data.checked_village.obligations, key=lambda one: not one.item.is_ledger):
+        if one.state is ObligationStatus.SUGGESTED and one.item.name in expected:
+            missing.setdefault(one.item.name, []).append(one)
+    return [_newest_run(own) for own in missing.values()]
+
+
+def _newest_run(missing: Sequence[Obligation]) -> UnpublishedItem:
+    earlier = sorted({one.period for one in missing})
+    first = last = earlier.pop()
+    while earlier and earlier[-1].following == first:
+        first = earlier.pop()
+    return UnpublishedItem(missing[0].item.title, first.text, last.text, bool(earlier))
+
+
+def obligation_details(checked_village: CheckedVillage, corrections: int) -> SummaryDetails:
+    """Return how a village met its obligations."""
+    obligations = checked_village.obligations
+    counts = {state.value: 0 for state in ObligationStatus}
+    for obligation in obligations:
+        counts[obligation.state.value] += 1
+    return SummaryDetails(
+        counts=counts,
+        held=sum(resource.is_held_back for resource in checked_village.package.resources),
+        short=sum(bool(obligation.display and obligation.display.is_short) for obligation in obligations),
+        corrected=corrections,
+        late=[_late_record(obligation) for obligation in obligations if obligation.days_late],
+        newest=_newest(checked_village),
+        undated=sum(
+            one.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
+            and one.due is not None
+            and one.due.is_binding
+            for one in obligations
+        ),
+    )
+
+
+def _newest(checked_village: CheckedVillage) -> dict[str, list[str]]:
+    """Return for each item that is owed period by period the newest period and how it stands."""
+    newest: dict[str, list[str]] = {}
+    for obligation in checked_village.obligations:
+        if obligation.item.period_kind is not None:
+            newest.setdefault(obligation.item.name, [obligation.period.title, obligation.state.value])
+    return newest
+
+
+def _late_record(obligation: Obligation) -> LateRecord:
+    posted = obligation.first_posted_on if obligation.is_posted else None
+    return LateRecord(
+        item=obligation.item.title,
+        period=obligation.period.title,
+        due=obligation.due.day.isoformat() if obligation.due is not None else "",
+        posted=posted.isoformat() if posted else "",
+        days=str(obligation.days_late) if posted else "",
+        basis=obligation.basis,
+    )
+
+
+def titles_digest(site: Site) -> str:
+    """Return a digest of the titles of a village's pages, which the portal's search shows.
+
+    The file of titles also describes each page's download; the portal does not depend on that.
+    """
+    path = f"{search_url(site.url)}{TITLES}"
+    index = json.loads(next(file.content for file in site.files if file.path == path))
+    titles = [index["name"], [page[:3] for page in index["pages"]]]
+    return hashlib.sha256(json.dumps(titles).encode()).hexdigest()[:16]

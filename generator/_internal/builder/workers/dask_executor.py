@@ -1,0 +1,368 @@
+"""The executor that runs a build's jobs on the workers of a Dask cluster."""
+
+from __future__ import annotations
+
+import os
+import secrets
+import socket
+import threading
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from concurrent.futures import CancelledError
+from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import groupby
+from pathlib import Path
+from typing import Any, Protocol, cast
+
+from generator._internal.builder.digests import SETUP, config_digest
+from generator._internal.builder.jobs import BuildContext, BuildFailure, BuildResult, Result, VillageJob
+from generator._internal.builder.village_builder import VillageBuilder
+from generator._internal.config.county_config import load_config
+from generator._internal.git.checkouts import clone_at
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.village import Township
+
+_FAILURE_LIMIT = 3
+# Dask fails every task queued on a worker that dies, so only a repeated death is the village's own fault.
+_KILLED_WORKER_PENALTY = 2
+_RESTART_TIMEOUT = 30
+LARGEST = 24
+
+_lock = threading.Lock()
+_builders: dict[WorkerConfig, VillageBuilder] = {}
+
+
+@dataclass(slots=True)
+class _Batch:
+    """A running batch: its name at the scheduler, its jobs, and its failure score (``strikes``)."""
+
+    name: str
+    tasks: tuple[VillageJob, ...]
+    strikes: int = 0
+
+
+@dataclass(slots=True)
+class DaskExecutor:
+    """Runs jobs on the workers of ``scheduler`` ("tcp://host:port", "tls://…").
+
+    Workers read the county at the same path as this machine or, with ``remote``, from that git repository at
+    this machine's HEAD. When no batch finishes for ``timeout`` seconds, busy workers are restarted and their
+    villages submitted one by one. ``portion`` is the batch size, ``arrival`` the seconds to wait for
+    scheduler and workers. ``notify`` receives warnings; a worker calls ``deliver`` with each village that it
+    built.
+    """
+
+    scheduler: str
+    remote: str = ""
+    timeout: float = 600
+    portion: int = LARGEST
+    arrival: float = 30
+    notify: Callable[[str], None] = field(default=lambda text: None)
+    deliver: UploadHook | None = None
+
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
+        """Yield the result of each job; raises SetupError where the cluster cannot be used, or is lost.
+
+        Villages that were finished until then need not be built again.
+        """
+        if not tasks:
+            return
+        worker_config = self._worker_config(context)
+        with self._client() as client, client.as_current():
+            run = _DaskRun(client, worker_config, self.timeout, self.notify)
+            try:
+                yield from run.run_jobs(shards_of(tasks, self.portion))
+            except Exception as error:
+                # Any call may be the one that meets the lost scheduler, each with an error of its own.
+                if not isinstance(error, CancelledError) and client.status == "running":
+                    raise
+                raise SetupError(
+                    _("和调度器断开了：已经做好的都在，再运行一次，从断开的地方接着做")
+                ) from error
+
+    def _client(self) -> Any:
+        try:
+            from distributed import Client
+        except ImportError as error:
+            raise SetupError(_("要用多台机器，请先安装：pip install 'cunwu-….whl[cluster]'")) from error
+        try:
+            client: Any = cast(Any, Client)(self.scheduler, timeout=self.arrival, set_as_default=False)
+        except (OSError, ValueError) as error:
+            raise SetupError(
+                _("连不上调度器 {scheduler}：看看它是不是开着，地址写得对不对").format(
+                    scheduler=self.scheduler
+                )
+            ) from error
+        try:
+            client.wait_for_workers(1, timeout=self.arrival)
+        except TimeoutError as error:
+            client.close()
+            raise SetupError(
+                _("调度器 {scheduler} 那里一台工作机也没有").format(scheduler=self.scheduler)
+            ) from error
+        return client
+
+    def _worker_config(self, context: BuildContext) -> WorkerConfig:
+        if not self.remote:
+            return brief_of(context, deliver=self.deliver)
+        root, settings = context.config.root, context.config.settings
+        repo_root = git_output(root, "rev-parse", "--show-toplevel")
+        commit = git_output(root, "rev-parse", "--verify", "--quiet", "HEAD")
+        if (
+            not repo_root
+            or not commit
+            or git_output(settings.content, "rev-parse", "--show-toplevel") != repo_root
+        ):
+            raise SetupError(_("用 --content-from，县的整个文件夹要在同一个 git 仓库里"))
+        private = settings.private_content
+        if private is not None and private.is_relative_to(root) and private.parent != root:
+            raise SetupError(_("用 --content-from，私密目录要直接放在县的文件夹里，或者放在它外面"))
+        read = [str(settings.content), *(str(root / name) for name in SETUP)]
+        if git_output(root, "status", "--porcelain", "--untracked-files=all", "--", *read):
+            raise SetupError(_("有改动还没有提交：工作机取的是仓库里的，请先提交，再生成"))
+        location = str(root.relative_to(repo_root))
+        return brief_of(context, remote=self.remote, commit=commit, location=location, deliver=self.deliver)
+
+
+@dataclass(slots=True)
+class _DaskRun:
+    """One build on a cluster, with the batches that are still running."""
+
+    client: Any
+    worker_config: WorkerConfig
+    timeout: float
+    notify: Callable[[str], None]
+    running: dict[Any, _Batch] = field(default_factory=dict)
+
+    def run_jobs(self, shards: Iterable[tuple[VillageJob, ...]]) -> Iterator[Result]:
+        import distributed
+
+        wait = cast(Any, distributed.wait)
+        build = secrets.token_hex(4)
+        for number, batch in enumerate(shards):
+            self._submit(_Batch(f"cunwu-{build}-{number}", batch))
+        try:
+            while self.running:
+                try:
+                    done = wait(list(self.running), timeout=self.timeout, return_when="FIRST_COMPLETED").done
+                except TimeoutError:
+                    yield from self._restart_stuck_workers()
+                    continue
+                for future in sorted(done, key=lambda future: future.key):
+                    yield from self._collect(future)
+        finally:
+            if self.client.status == "running":
+                self.client.cancel(list(self.running), force=True)
+
+    def _submit(self, batch: _Batch) -> None:
+        future = self.client.submit(
+            run_batch_on_worker,
+            self.worker_config,
+            batch.tasks,
+            key=f"{batch.name}-{batch.strikes}",
+            pure=False,
+        )
+        self.running[future] = batch
+
+    def _collect(self, future: Any) -> Iterator[Result]:
+        from distributed.scheduler import KilledWorker
+
+        batch = self.running.pop(future)
+        try:
+            yield from future.result()
+        except KilledWorker:
+            reason = _("做这个村的工作进程一再中断，可能是内存不足")
+            yield from self._retry(batch, reason, batch.strikes + _KILLED_WORKER_PENALTY)
+
+    def _retry(self, batch: _Batch, reason: str, failures: int) -> Iterator[Result]:
+        """Resubmit a batch's villages one by one; a single village that failed too often is a failure."""
+        if len(batch.tasks) > 1:
+            for number, job in enumerate(batch.tasks):
+                self._submit(_Batch(f"{batch.name}-{number}", (job,)))
+        elif failures >= _FAILURE_LIMIT:
+            village = batch.tasks[0].village
+            yield BuildFailure(village.slug, village.name, reason)
+        else:
+            self._submit(_Batch(batch.name, batch.tasks, failures))
+
+    def _restart_stuck_workers(self) -> Iterator[Result]:
+        """Restart the busy workers and resubmit their batches."""
+        worker_of = {str(key): worker for worker, keys in self.client.processing().items() for key in keys}
+        stuck = [(future, worker_of[future.key]) for future in self.running if future.key in worker_of]
+        if not stuck:
+            self._require_workers()
+            return
+        hosts = sorted({worker for _future, worker in stuck})
+        self.notify(
+            _("{seconds:.0f} 秒没有动静，重新启动：{workers}").format(
+                seconds=self.timeout, workers=_("、").join(hosts)
+            )
+        )
+        again = [self.running.pop(future) for future, _worker in stuck]
+        self.client.cancel([future for future, _worker in stuck], force=True)
+        self.client.restart_workers(hosts, timeout=_RESTART_TIMEOUT, raise_for_error=False)
+        reason = _("做了 {seconds:.0f} 秒还没有做完").format(seconds=self.timeout)
+        for batch in again:
+            yield from self._retry(batch, reason, batch.strikes + 1)
+
+    def _require_workers(self) -> None:
+        if self.client.scheduler_info()["workers"]:
+            return
+        raise SetupError(_("工作机都不在了：已经做好的都在，接上工作机再运行一次，接着做"))
+
+
+def run_batch_on_worker(worker_config: WorkerConfig, tasks: Sequence[VillageJob]) -> list[Result]:
+    """Run a batch on the current Dask worker, which clones into its own local folder."""
+    from distributed import get_worker
+
+    return run_batch(worker_config, tasks, str(Path(get_worker().local_directory) / "cunwu"))
+
+
+class UploadHook(Protocol):
+    """Uploads a finished village; it must be picklable and hashable, as part of a WorkerConfig."""
+
+    def __call__(self, site: Path, slug: str) -> int:
+        """Return how many objects of the village below ``site`` were uploaded; raises SetupError."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class WorkerConfig:
+    """What a remote worker needs to make its own VillageBuilder.
+
+    ``root`` is a shared folder or, where ``remote`` names a git repository, the county's path in it at
+    ``commit``. ``private_content`` and ``receipts`` ("" for none) are never in that repository; the worker
+    must see the folders in ``needed``. ``private_place`` is the private content folder relative to the
+    county. The worker's own configuration must have the digest ``setup``. It calls ``deliver`` with each
+    village built.
+    """
+
+    root: str
+    remote: str
+    commit: str
+    private_content: str
+    private_place: str
+    receipts: str
+    needed: tuple[str, ...]
+    setup: str
+    as_of: date
+    output: str
+    states: str
+    townships: tuple[Township, ...]
+    deliver: UploadHook | None = None
+    today: date | None = None
+
+
+def brief_of(
+    context: BuildContext,
+    *,
+    remote: str = "",
+    commit: str = "",
+    location: str = "",
+    deliver: UploadHook | None = None,
+) -> WorkerConfig:
+    """Return ``context`` for remote workers; ``location`` is the county's path in the repository."""
+    settings = context.config.settings
+    shared = (settings.private_content, settings.receipts)
+    return WorkerConfig(
+        root=location if remote else str(context.config.root),
+        remote=remote,
+        commit=commit,
+        private_content=str(settings.private_content or ""),
+        private_place=os.path.relpath(settings.private_content or "", context.config.root),
+        receipts=str(settings.receipts or ""),
+        needed=tuple(str(folder) for folder in shared if folder is not None and folder.is_dir()),
+        setup=context.setup,
+        as_of=context.as_of,
+        today=context.today,
+        output=str(context.output),
+        states=str(context.states),
+        townships=context.townships,
+        deliver=deliver,
+    )
+
+
+def shards_of(tasks: Sequence[VillageJob], largest: int = LARGEST) -> Iterator[tuple[VillageJob, ...]]:
+    """Yield the jobs township by township, in batches of at most ``largest`` villages."""
+    ordered = sorted(tasks, key=lambda job: job.village.folder)
+    for _township, group in groupby(ordered, key=lambda job: job.village.folder.partition("/")[0]):
+        jobs = tuple(group)
+        for start in range(0, len(jobs), largest):
+            yield jobs[start : start + largest]
+
+
+def run_batch(worker_config: WorkerConfig, tasks: Sequence[VillageJob], scratch: str) -> list[Result]:
+    """Build the villages of one batch in this process; ``scratch`` is the process's own folder.
+
+    A batch may run twice when its first worker was lost: the output is the same, and unfinished files are
+    removed. Raises SetupError where this machine cannot see the county.
+    """
+    with _lock:
+        builder = _builders.get(worker_config)
+        if builder is None:
+            builder = _open(worker_config, Path(scratch))
+            _builders.clear()
+            _builders[worker_config] = builder
+        return [_uploaded(builder.attempt(job), worker_config) for job in tasks]
+
+
+def _uploaded(result: Result, worker_config: WorkerConfig) -> Result:
+    """Upload a newly built village where the build asks for that, and count the objects in the result."""
+    if worker_config.deliver is None or not isinstance(result, BuildResult) or not result.pages:
+        return result
+    return replace(result, staged=worker_config.deliver(Path(worker_config.output), result.slug))
+
+
+def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
+    root = _root(worker_config, scratch)
+    _require(root / "site_config")
+    for folder in worker_config.needed:
+        _require(Path(folder))
+    config = load_config(root)
+    setup_digest = config_digest(root)
+    if setup_digest != worker_config.setup:
+        raise SetupError(
+            _("工作机 {host} 上的程序或者设置，和发出任务的机器不一样：两边装同一个版本，再运行一次").format(
+                host=socket.gethostname()
+            )
+        )
+    settings = replace(
+        config.settings,
+        private_content=Path(worker_config.private_content) if worker_config.private_content else None,
+        receipts=Path(worker_config.receipts) if worker_config.receipts else None,
+    )
+    return VillageBuilder(
+        BuildContext(
+            replace(config, settings=settings),
+            setup_digest,
+            worker_config.as_of,
+            Path(worker_config.output),
+            Path(worker_config.states),
+            worker_config.townships,
+            writer=f"{socket.gethostname()}-{os.getpid()}",
+            today=worker_config.today,
+        )
+    )
+
+
+def _root(worker_config: WorkerConfig, scratch: Path) -> Path:
+    if not worker_config.remote:
+        return Path(worker_config.root)
+    root = clone_at(worker_config.remote, worker_config.commit, scratch) / worker_config.root
+    if worker_config.private_content and not (root / worker_config.private_place).exists():
+        # The settings name a place relative to the county's folder: there it must lead to the lists.
+        path = Path(os.path.normpath(root / worker_config.private_place))
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.symlink_to(worker_config.private_content)
+    return root
+
+
+def _require(folder: Path) -> None:
+    if not folder.is_dir():
+        raise SetupError(
+            _("工作机 {host} 上看不到文件夹 {folder}：把它放在每台机器都能用同一路径打开的共享目录里").format(
+                host=socket.gethostname(), folder=folder
+            )
+        )

@@ -1,0 +1,53 @@
+"""The interface of an executor, and the executor that uses this machine's cores."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import TYPE_CHECKING, Protocol
+
+from generator._internal.builder.jobs import BuildContext, BuildFailure, Result, VillageJob
+from generator._internal.messages import _
+
+if TYPE_CHECKING:
+    from generator._internal.builder.village_builder import VillageBuilder
+
+
+class BuildExecutor(Protocol):
+    """Runs the jobs of a build, on this machine or on others."""
+
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
+        """Yield the result of each job, in any order; raises SetupError."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class ProcessPool:
+    """Runs jobs in ``workers`` processes of this machine, a few jobs in the calling process."""
+
+    workers: int
+
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
+        """Yield the result of each job; a job whose process dies is a failure of its village."""
+        if not tasks:
+            return
+        # A build without jobs loads neither readers nor templates.
+        from generator._internal.builder.village_builder import VillageBuilder
+        from generator._internal.system.parallel_map import parallel_map
+
+        yield from parallel_map(
+            _attempt,
+            tasks,
+            workers=self.workers,
+            make_state=partial(VillageBuilder, context),
+            lost=_interrupted,
+        )
+
+
+def _attempt(builder: VillageBuilder, job: VillageJob) -> Result:
+    return builder.attempt(job)
+
+
+def _interrupted(job: VillageJob) -> BuildFailure:
+    return BuildFailure(job.village.slug, job.village.name, _("工作进程中断，可能是内存不足"))

@@ -1,0 +1,135 @@
+"""Writes a site's files, each atomically and only when its bytes change."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from generator._internal.builder.digests import SETUP
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.site import File
+from generator._internal.system.cache_file import PARTIAL, make_folder, write_bytes_atomic
+
+FileStat = tuple[int, int]
+
+
+@dataclass(frozen=True, slots=True)
+class WriteResult:
+    """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
+
+    stats: dict[str, FileStat]
+    changed: int
+    removed: int
+
+
+def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writer: str = "") -> WriteResult:
+    """Write ``files`` below ``folder`` and remove those of ``former`` that are not among them.
+
+    Where others might be writing the same files, ``writer`` is a name that only this process has: then no
+    two of them ever have the same file open.
+    """
+    stats: dict[str, FileStat] = {}
+    is_fresh: dict[str, bool] = {}
+    changed = 0
+    for file in files:
+        path = f"{folder}/{file.path}"
+        parent = path.rpartition("/")[0]
+        if parent not in is_fresh:
+            is_fresh[parent] = make_folder(parent)
+        if is_fresh[parent] or not _has_content(path, file.content):
+            write_bytes_atomic(path, file.content, writer)
+            changed += 1
+        stat = os.stat(path)  # noqa: PTH116 (after closing: some systems set the time only then)
+        stats[file.path] = (stat.st_size, stat.st_mtime_ns)
+    removed = sum(_remove(folder, name) for name in former if name not in stats)
+    return WriteResult(stats, changed, removed)
+
+
+def file_stat(path: Path) -> FileStat:
+    """Return size and modification time of an existing file."""
+    stat = path.stat()
+    return stat.st_size, stat.st_mtime_ns
+
+
+def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:
+    """Yield the unfinished copies that any process left in the folders of ``names``."""
+    for parent in sorted({name.rpartition("/")[0] for name in names}):
+        try:
+            inside = sorted(os.listdir(folder / parent))  # noqa: PTH208 (names are all that is needed)
+        except FileNotFoundError:
+            continue
+        base = f"{parent}/" if parent else ""
+        yield from (f"{base}{name}" for name in inside if name.endswith(PARTIAL))
+
+
+def _has_content(path: str, content: bytes) -> bool:
+    try:
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123
+            return os.fstat(file.fileno()).st_size == len(content) and file.read() == content
+    except (FileNotFoundError, IsADirectoryError):
+        return False
+
+
+def _remove(folder: Path, name: str) -> bool:
+    """Remove a file and the folders that it leaves empty; return whether it was there.
+
+    A name that leads out of ``folder`` was never ours, whatever a cache or manifest says.
+    """
+    if name.startswith("/") or ".." in name.split("/"):
+        return False
+    path = folder / name
+    try:
+        path.unlink()
+    except (FileNotFoundError, NotADirectoryError):  # a page has taken the place of its folder
+        return False
+    except IsADirectoryError:
+        shutil.rmtree(path)
+    for parent in path.parents:
+        if parent == folder:
+            break
+        try:
+            parent.rmdir()
+        except OSError:
+            break
+    return True
+
+
+def is_unchanged(folder: Path, stats: Mapping[str, Iterable[int]]) -> bool:
+    """Return whether every file is still there as it was written."""
+    base = str(folder)
+    try:
+        for name, (size, time) in stats.items():
+            stat = os.stat(f"{base}/{name}")  # noqa: PTH116
+            if stat.st_size != size or stat.st_mtime_ns != time:
+                return False
+    except OSError:
+        return False
+    return True
+
+
+_LINK = "120000"
+_LOGS = f"{LOG.partition('.')[0]}*"
+
+
+def require_own_output(root: Path, folders: Iterable[Path]) -> None:
+    """Raise SetupError where git keeps anything in ``folders``, or a link in the set-up or beside the log.
+
+    Pages or a cache that came in a commit would be trusted: a village that holds a
+    leak would pass for scanned. A link is written through, or what it leads to is published.
+    """
+    inside = [folder.relative_to(root).as_posix() for folder in folders if folder.is_relative_to(root)]
+    listed = git_output(root, "ls-files", "--stage", "-z", "--", *inside, *SETUP, _LOGS) or ""
+    for entry in filter(None, listed.split("\0")):
+        metadata, _tab, path = entry.partition("\t")
+        if any(path == name or path.startswith(f"{name}/") for name in inside):
+            raise SetupError(
+                _("这是生成出来的，不能放在仓库里：请用 git rm -r --cached 取出，提交后删去再生成"), file=path
+            )
+        if metadata.startswith(_LINK):
+            raise SetupError(_("这里不能有链接，请放文件本身"), file=path)

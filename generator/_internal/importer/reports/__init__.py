@@ -1,0 +1,1 @@
+"""Reports an import, as JSON or as text."""

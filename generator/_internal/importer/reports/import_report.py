@@ -1,0 +1,379 @@
+"""Formats the report of an import, as JSON or as text.
+
+The ``*_facts`` functions return JSON objects, the ``*_lines`` functions text. In a report, ``placed`` are the
+recognised tables (a ``draft`` is the parsed content), ``following`` the existing ones whose balances are
+recomputed, ``nothing`` the periods with nothing to report, and ``read_back`` the values filled in by rule. A
+cell's disposition says whether it was imported; the ``account_*`` functions report these. A table is proved
+if its sums agree with a total, a balance or a bank figure. The register is publications.csv.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from string import ascii_uppercase
+from typing import Any
+
+from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
+from generator._internal.importer.prove.verdict import TableSums
+from generator._internal.importer.reports.document_report import document_facts, document_lines
+from generator._internal.importer.write.import_target import ImportState
+from generator._internal.importer.write.register_entry import proposed_line
+from generator._internal.importer.write.table_csv import Row
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
+from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
+
+_MAX_ROWS_LISTED = 10
+_FORMS = {"picture": N_("照片")}
+_STATES = {
+    "new": N_("新写 {path}，{rows} 行"),
+    "same": N_("{path} 没有变化，{rows} 行"),
+    "replaced": N_("换写 {path}，{rows} 行"),
+    "different": N_("没有写 {path}：已有的内容不同"),
+    "held": N_("没有写 {path}：先改正上面的错误"),
+}
+_DRY_STATES = {
+    "new": N_("将新写 {path}，{rows} 行"),
+    "replaced": N_("将换写 {path}，{rows} 行"),
+}
+
+
+def report_facts(report: ImportReport) -> dict[str, object]:
+    """Return what ``--format json`` prints."""
+    return {
+        "rows": [row for imported in report.placed for row in imported.rows()],
+        "findings": [_finding_json(file, finding) for file, finding in report.all_findings()],
+        "skipped": [
+            {
+                "file": file,
+                "sheet": skipped.sheet,
+                "row": skipped.row,
+                "column": skipped.column,
+                "why": skipped.why,
+                "amounts": dict(skipped.amounts),
+            }
+            for file, skipped in report.skipped
+        ],
+        "files": [{"file": file, "form": form} for file, form in report.forms.items()],
+        "tables": [_table_json(imported) for imported in report.placed],
+        "nothing": [
+            {
+                "file": empty.file,
+                "sheet": empty.draft.sheet,
+                "village": empty.draft.village.slug,
+                "item": empty.draft.item.name,
+                "period": empty.draft.period.text,
+                "register": empty.register,
+                "registered": empty.is_registered,
+            }
+            for empty in report.nothing
+        ],
+        "filled": [
+            _finding_json(file, finding) | {"severity": "note"} for file, finding in report.read_back()
+        ],
+        "account": account_facts(report),
+        **following_facts(report),
+        "documents": [document_facts(document) for document in report.documents],
+    }
+
+
+def _finding_json(file: str, finding: CellFinding) -> dict[str, object]:
+    return {
+        "file": file,
+        "sheet": finding.sheet,
+        "cell": finding.cell,
+        **{key: value for key, value in finding_as_dict(finding.finding).items() if key != "file"},
+    }
+
+
+def _table_json(imported: ImportedTable) -> dict[str, object]:
+    draft = imported.draft
+    changes = imported.target.difference
+    return {
+        "file": imported.file,
+        "sheet": draft.sheet,
+        "village": draft.village.slug,
+        "item": draft.item.name,
+        "period": draft.period.text,
+        "slug": draft.slug,
+        "path": imported.target.display_path,
+        "state": imported.state,
+        "rows": len(draft.records),
+        "added": len(changes.added),
+        "removed": len(changes.removed),
+        "changed": len(changes.changed),
+        "followed": len(changes.followed),
+        "register": imported.register,
+        "registered": imported.is_registered,
+        "register_proposed": proposed_line(imported.entry) if imported.entry else "",
+        **verdict_facts(imported),
+    }
+
+
+def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
+    """Yield the findings and skipped rows of each file, then the outcome of each table."""
+    # A line of the register is the next step, and no fault of the sheet.
+    findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
+    files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
+    for file in files:
+        form = report.forms.get(file, "")
+        yield _("{file}（按 {form} 读）").format(file=file, form=_(_FORMS.get(form, form))) if form else file
+        yield from finding_lines_of([finding for source, finding in findings if source == file])
+        yield from _skipped_lines(report, file)
+        yield from _filled_lines(report, file)
+        yield from account_lines(report, file)
+    for imported in report.placed:
+        words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
+        draft = imported.draft
+        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        text = _(words[imported.state]).format(path=imported.target.display_path, rows=len(draft.records))
+        yield _("{title}：{text}").format(title=title, text=text)
+        if imported.state in ("different", "replaced"):
+            yield from _difference_lines(imported)
+        yield from _register_lines(report, imported)
+        yield from (f"  {line}" for line in read_back_lines(imported))
+    yield from document_lines(report.documents, is_dry=is_dry)
+    yield from following_lines(report, is_dry=is_dry)
+    for following in report.following:
+        yield from () if following.is_registered else _register_lines(report, following)
+    for empty in report.nothing:
+        title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
+        yield _("{title}：{text}").format(title=title, text=_("本期无"))
+        yield from _register_lines(report, empty)
+    errors = sum(1 for _file, finding in findings if finding.finding.is_error)
+    unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
+    if not findings and unproved:
+        yield _("没有发现问题；{count} 张表未核对").format(count=unproved)
+    elif not findings:
+        yield _("没有发现问题")
+    else:
+        yield _("错误 {errors} 处，提醒 {warnings} 处").format(errors=errors, warnings=len(findings) - errors)
+
+
+def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
+    """Yield the findings of one file, each at its cell."""
+    rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
+    return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE)
+
+
+def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
+    """Yield the line that a table gets in the register, or a complete one for the clerk to add."""
+    if imported.is_registered:
+        yield "  " + _("公开登记簿：{line}").format(line=imported.register)
+        return
+    findings = (finding.finding for _file, finding in report.all_findings())
+    reminder = next(
+        (
+            f
+            for f in findings
+            if f.code == "sheet-register-open"
+            and f.facts["line"] == imported.register
+            and imported.draft.village.folder in f.place.file
+        ),
+        None,
+    )
+    if reminder is not None and imported.entry is not None:
+        text = _("下一步，请在 {path} 补一行：{line} （{missing}照实际的改）")
+        yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
+
+
+def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
+    """Yield what was done by rule, once for all cells with the same message."""
+    cells: dict[tuple[str, str], list[str]] = {}
+    for source, finding in report.read_back():
+        if source == file:
+            cells.setdefault((finding.sheet, finding.finding.message), []).append(finding.cell)
+    for (sheet, message), locations in cells.items():
+        rows = [int(digits) for location in locations if (digits := location.lstrip(ascii_uppercase))]
+        where = _("第 {rows} 行").format(rows=_ranges(sorted(set(rows)))) if rows else ""
+        yield "  " + _("照规则 {where}：{message}").format(where=f"{sheet} {where}".strip(), message=message)
+
+
+def _with_cell(finding: CellFinding) -> Finding:
+    """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
+    cell = _("第 {line} 行").format(line=finding.cell) if finding.cell.isdigit() else finding.cell
+    return _with_label(finding, cell, line=None)
+
+
+def report_findings(report: ImportReport) -> list[Finding]:
+    """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
+    return [_with_label(finding, finding.cell, file=file) for file, finding in report.all_findings()]
+
+
+def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
+    label = f"{finding.sheet} {cell}" if finding.sheet or cell else ""
+    return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
+
+
+def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
+    places_by_reason: dict[tuple[str, str], list[str]] = {}
+    for source, skipped in report.skipped:
+        if source == file:
+            if skipped.row is not None:
+                where = str(skipped.row)
+            else:
+                where = _("{column} 列").format(column=skipped.column) if skipped.column else ""
+            places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
+    for (sheet, why), locations in places_by_reason.items():
+        if locations[0].isdigit():
+            listed = _("第 {rows} 行").format(rows=_ranges(sorted(set(map(int, locations)))))
+        else:
+            listed = "、".join(location for location in locations if location)
+        yield "  " + _("未收 {sheet} {where}：{why}").format(sheet=sheet, where=listed, why=why)
+
+
+def _ranges(rows: Sequence[int]) -> str:
+    """Return 1–3、5 for rows in order: a form may end in a thousand blank ones."""
+    runs: list[list[int]] = []
+    for row in rows:
+        if runs and row == runs[-1][-1] + 1:
+            runs[-1] = [runs[-1][0], row]
+        else:
+            runs.append([row])
+    return "、".join("–".join(map(str, run)) for run in runs)
+
+
+def _difference_lines(imported: ImportedTable) -> Iterator[str]:
+    """Yield the rows that differ; for a list of persons only their keys, never their contents."""
+    changes = imported.target.difference
+    schema = imported.draft.item.schema
+    names = [column.name for column in schema.fields]
+
+    def row_text(row: Row) -> str:
+        keys = schema.primary_key or (names[0],)
+        if imported.draft.item.is_private:
+            return "，".join(row[names.index(key)] for key in keys)
+        return ",".join(row)
+
+    for sign, rows in (("+", changes.added), ("-", changes.removed)):
+        yield from (f"  {sign} {row_text(row)}" for row in rows[:_MAX_ROWS_LISTED])
+        if len(rows) > _MAX_ROWS_LISTED:
+            yield "  " + _("{sign} 还有 {count} 行").format(sign=sign, count=len(rows) - _MAX_ROWS_LISTED)
+    for before, after in changes.changed[:_MAX_ROWS_LISTED]:
+        columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
+        if imported.draft.item.is_private:
+            yield "  ~ " + row_text(after) + "：" + "、".join(columns)
+        else:
+            pairs = zip(names, before, after, strict=True)
+            yield "  ~ " + "，".join(f"{name} {old}→{new}" for name, old, new in pairs if old != new)
+    if len(changes.changed) > _MAX_ROWS_LISTED:
+        yield "  " + _("{sign} 还有 {count} 行").format(
+            sign="~", count=len(changes.changed) - _MAX_ROWS_LISTED
+        )
+    if changes.followed:
+        yield "  " + _("另有 {count} 行只是结余或合计跟着变").format(count=len(changes.followed))
+    if changes.is_reordered:
+        yield "  " + _("各行相同，先后不同")
+
+
+def following_facts(report: ImportReport) -> dict[str, object]:
+    """Return what ``--format json`` says of the recomputed tables; nothing when there are none."""
+    return {"following": list(map(_recomputed_table_json, report.following))} if report.following else {}
+
+
+def _recomputed_table_json(table: ImportedTable) -> dict[str, object]:
+    draft = table.draft
+    return {
+        "village": draft.village.slug,
+        "item": draft.item.name,
+        "period": draft.period.text,
+        "slug": draft.slug,
+        "path": table.target.display_path,
+        "state": table.state,
+        "rows": _changed_row_count(table),
+        "register": table.register,
+        "registered": table.is_registered,
+    }
+
+
+def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
+    """Yield the outcome of each existing table whose balances are recomputed."""
+    for table in report.following:
+        if not table.is_sound:
+            text = _("加 --replace 时，{path} 有 {rows} 行的结余或合计跟着改")
+        elif is_dry:
+            text = _("将跟着改 {path}，{rows} 行的结余或合计")
+        else:
+            text = _("跟着改了 {path}，{rows} 行的结余或合计")
+        draft = table.draft
+        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
+        yield _("{title}：{text}").format(title=title, text=text)
+        if table.is_registered:
+            yield "  " + _("公开登记簿：{line}").format(line=table.register)
+        elif table.entry is not None and table.entry.is_demanded:
+            text = _("请在公开登记簿补一行，写上{missing}：{line}")
+            yield "  " + text.format(missing="、".join(table.entry.missing), line=table.register)
+
+
+def _changed_row_count(table: ImportedTable) -> int:
+    changes = table.target.difference
+    return len(changes.added) + len(changes.changed) + len(changes.followed)
+
+
+def account_facts(report: ImportReport) -> list[dict[str, object]]:
+    """Return the disposition of every filled cell, in spans of one column."""
+    return [_span_json(file, span) for file, span in report.dispositions]
+
+
+def _span_json(file: str, span: CellSpan) -> dict[str, object]:
+    place = {"file": file, "sheet": span.sheet, "cells": span.cells}
+    return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
+
+
+def verdict_facts(table: ImportedTable) -> dict[str, object]:
+    """Return whether a table is proved, by what, and its sums."""
+    return {
+        "proved": table.is_proved,
+        "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
+        "sums": [_sums_json(sums) for sums in table.verdict.tallies],
+        "read_back": list(read_back_lines(table)),
+    }
+
+
+def _sums_json(sums: TableSums) -> dict[str, object]:
+    result: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+    if sums.opening is None:
+        result["total"] = _plain(sums.result)
+    else:
+        amounts = {"opening": sums.opening, "income": sums.income, "expense": sums.expense}
+        result |= {name: _plain(amount) for name, amount in {**amounts, "closing": sums.result}.items()}
+    figure = sums.given
+    return result | {"given": _plain(figure.amount) if figure else None, "outstanding": sums.outstanding()}
+
+
+def _plain(amount: Decimal) -> str:
+    return f"{amount:.2f}"
+
+
+def account_lines(report: ImportReport, file: str) -> Iterator[str]:
+    """Yield how many cells of each sheet of a file have each disposition."""
+    counts: dict[str, Counter[str]] = {}
+    for source, span in report.dispositions:
+        if source == file:
+            counts.setdefault(span.sheet, Counter())[span.disposition] += span.count
+    for sheet, by_disposition in counts.items():
+        phrases = (
+            _("{count} 格{use}").format(count=by_disposition[disposition], use=_(words))
+            for disposition, words in DISPOSITION_WORDS.items()
+            if by_disposition[disposition]
+        )
+        text = _("{sheet} 有内容的 {count} 格：{parts}")
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("；").join(phrases))
+
+
+def read_back_lines(table: ImportedTable) -> Iterator[str]:
+    """Yield a table's sums and whether they are proved; nothing for a document or a table held back."""
+    if table.state == ImportState.HELD or table.draft.item.is_document:
+        return
+    if table.verdict.is_proved and not table.is_proved:
+        return
+    yield from table.verdict.lines()
+    if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
+        yield _("请和存折或付款单对一下；加 --against 数目，由程序来对")

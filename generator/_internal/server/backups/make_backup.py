@@ -1,0 +1,258 @@
+"""Backs up a server, and deletes backups that are too old or still contain purged data.
+
+``parts`` is the module ``backup_state``, which names the files in a backup. "Lists" are lists of persons.
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import os
+import secrets
+import shutil
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from pathlib import Path
+
+from generator._internal.config.county_config import load_config
+from generator._internal.config.permissions import BANK_FOLDER
+from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.run_git import git_output, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import CHINA
+from generator._internal.privacy.redact.expire_lists import last_days_of_files
+from generator._internal.programs.restic import Restic, without_password
+from generator._internal.records.find_files import FLAG_LOG, walk_county
+from generator._internal.records.receipt_store import ReceiptFolder, look_up, stored_of
+from generator._internal.server.backups import backup_state as parts
+from generator._internal.server.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
+from generator._internal.server.backups.former_places import SETTING as FORMER_PLACES
+from generator._internal.server.backups.former_places import remember_destination
+from generator._internal.server.backups.waiting_lists import save_waiting
+from generator._internal.server.server_state import ServerState
+from generator._internal.system.atomic_write import write_atomic
+
+KEPT_DAYS = 14
+# Each run verifies one subset of the earlier backups: about this many bytes, in at most this many subsets.
+READ_BYTES, _MAX_SUBSETS = 2**30, 30
+_NOT_BEGUN = b"not begun\n"
+_SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
+
+
+@dataclass(frozen=True, slots=True)
+class BackupSummary:
+    """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``.
+
+    ``waiting`` counts the submissions whose lists wait for review; the receipts ``damaged`` are left out.
+    """
+
+    log_lines: int
+    lists: int
+    expired: int
+    receipts: int
+    removed: int
+    parts: int
+    waiting: int = 0
+    has_accounts: bool = False
+    damaged: tuple[str, ...] = ()
+
+
+def read_back_text(count: int) -> str:
+    """Return how much a backup has read back, given ``BackupOutcome.parts``."""
+    if count > 1:
+        return _("备份时读回核对了新写的全部和以前的 1/{parts}，其余的那一次没有读").format(parts=count)
+    return _("备份时全部读回核对过") if count else _("不知道备份时读回核对了多少")
+
+
+def open_backups(repository: Path, destination: str) -> Restic:
+    """Return the backups at ``destination`` with the server's key; raises SetupError without it."""
+    key = parts.backup_key(repository)
+    if not key.is_file():
+        raise SetupError(_("找不到备份的密钥 {file}。请把抄走的那一份放回去").format(file=key))
+    return Restic(destination, key.read_text("utf-8").strip())
+
+
+def choose_destination(repository: Path, destination: str) -> bool:
+    """Make ``destination`` the server's place for backups; return False where it holds some already.
+
+    The key is made the first time. Raises SetupError.
+    """
+    key = parts.backup_key(repository)
+    if not key.is_file():
+        parts.write_secret(key, f"{secrets.token_hex(20)}\n".encode())
+    restic = open_backups(repository, destination)
+    is_new = restic.create()
+    if not is_new and tip_of(repository):
+        restic.snapshots()  # a place that our key does not open must not replace one that works
+    marker = repository / parts.RESTORING
+    if not is_new and not tip_of(repository) and destination != parts.backup_destination(repository):
+        # A new server at an old backup must not begin a log of its own.
+        marker.write_bytes(_NOT_BEGUN)
+    elif is_new and marker.is_file() and marker.read_bytes() == _NOT_BEGUN:
+        marker.unlink()
+    former, outcome = parts.backup_destination(repository), read_outcome(repository)
+    if former not in ("", destination):
+        remember_destination(repository, former, outcome.erasures if outcome.place == former else "")
+    run_git(repository, "config", "cunwu.backup", destination)
+    return is_new
+
+
+def make_backup(
+    state: ServerState, home_folder: Path | None, now: datetime, read_bytes: int = READ_BYTES
+) -> BackupSummary:
+    """Back up the server and note the outcome for the doctor; raises SetupError."""
+    with parts.staging_folder(state.repository) as stage:
+        before = read_outcome(state.repository)
+        # Noted first, so that a killed backup is seen too.
+        write_outcome(state.repository, replace(before, problem=_("备份没有做完")))
+        destination, erasures = parts.backup_destination(state.repository), parts.erasure_tag(state)
+        # Damage that one night found must not pass the next, which would verify another subset.
+        is_proved = before.place == destination and not before.problem
+        try:
+            summary = _back_up(
+                state, home_folder, now, stage, destination, erasures, read_bytes if is_proved else None
+            )
+        except SetupError as problem:
+            write_outcome(state.repository, replace(before, problem=str(problem)))
+            raise
+        outcome = BackupOutcome(
+            now.isoformat(), destination, erasures, "", summary.parts, summary.has_accounts
+        )
+        write_outcome(state.repository, outcome)
+        return summary
+
+
+def _back_up(
+    state: ServerState,
+    home_folder: Path | None,
+    now: datetime,
+    stage: Path,
+    destination: str,
+    erasures: str,
+    read_bytes: int | None,
+) -> BackupSummary:
+    if (state.repository / parts.RESTORING).exists():
+        raise SetupError(_("恢复还没有做完，先不备份。请再运行一次 cunwu restore"))
+    restic, log = open_backups(state.repository, destination), parts.stored_log(state.repository)
+    earlier = restic.snapshots()
+    if earlier and not parts.continues(log, earlier[-1]):
+        raise SetupError(
+            _(
+                "{place} 里的备份比这台服务器新，或是别的县的，没有改动它。"
+                "要取回来，用 cunwu restore；不是的话，用 cunwu backup --to 换一个地方"
+            ).format(place=without_password(destination))
+        )
+    gathered = _gather(state, home_folder, now, stage)
+    size = sum(path.stat().st_size for path in stage.rglob("*"))
+    count = min(math.ceil(size / read_bytes), _MAX_SUBSETS) if read_bytes else 1
+    known = restic.packs() if count > 1 else set()
+    restic.save(stage, {"log": parts.log_tag(log), "erasures": erasures})
+    # Read back before anything earlier is deleted.
+    saved = restic.packs()
+    restic.read_back(saved - known if count > 1 else ())
+    restic.check(now.toordinal() % count + 1, count)
+    oldest = now - timedelta(days=KEPT_DAYS)
+    stale = [
+        snapshot for snapshot in earlier if snapshot.moment < oldest or snapshot.tags["erasures"] != erasures
+    ]
+    restic.remove(stale)
+    # Pruning repacks the remaining data, so verify the new packs.
+    restic.read_back(restic.packs() - saved)
+    return replace(gathered, log_lines=log.count(b"\n"), removed=len(stale), parts=count)
+
+
+def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> BackupSummary:
+    """Put the files of a backup into ``stage``, and return what they are."""
+    run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
+    config = load_config(state.work, needs_private=False)
+    private, tip = config.settings.private_content, tip_of(state.lists)
+    # The files without their history, which keeps every name that has ever been on display.
+    if tip:
+        top_folder, folder = state.lists_work, stage / parts.LISTS
+        folder.mkdir()
+        checkout = ("-c", "core.symlinks=false", "--work-tree", str(folder), "read-tree", "--reset", "-u")
+        run_git(state.lists, *checkout, tip, extra={"GIT_INDEX_FILE": str(stage / "index")})
+        (stage / "index").unlink()
+    if not tip or top_folder is None:
+        top_folder, folder = private and private.resolve(), stage / parts.LOOSE_LISTS
+        if top_folder is not None:
+            shutil.copytree(top_folder, folder, ignore=shutil.ignore_patterns(".git"))
+    last_days = {
+        (folder / path.resolve().relative_to(top_folder)).relative_to(stage).as_posix(): day.isoformat()
+        for path, day in last_days_of_files(config, walk_county(config))
+        if top_folder is not None
+    }
+    pinned = config.settings.as_of
+    metadata = {
+        "purges": sorted(parts.purges_in(state.repository)),
+        "lists_tip": tip,
+        "place": without_password(parts.backup_destination(state.repository)),
+        "last_days": last_days,
+        "pinned_day": pinned and pinned.isoformat(),
+        "settings": {name: git_output(state.repository, "config", f"cunwu.{name}") for name in _SETTINGS},
+    }
+    (stage / parts.FACTS).write_text(json.dumps(metadata), "utf-8")
+    expired = drop_expired(stage, last_days, pinned or now.astimezone(CHINA).date())
+    extra_key = {parts.GIVEN_KEY: state.key} if git_output(state.repository, "config", "cunwu.key") else {}
+    for name, path in (parts.single_files(state, home_folder) | extra_key).items():
+        if path.is_file():
+            write_atomic(stage / parts.FILES / name, path.read_bytes())
+    damaged = _gather_receipts(state, stage / parts.RECEIPTS)
+    return BackupSummary(
+        log_lines=0,
+        lists=sum(
+            path.name != FLAG_LOG and path.parent.name != BANK_FOLDER
+            for path in folder.rglob("*.[cC][sS][vV]")
+        ),
+        expired=expired,
+        receipts=len(list(ReceiptFolder(stage / parts.RECEIPTS).names())),
+        removed=0,
+        parts=0,
+        waiting=save_waiting(state.lists, tip, stage / parts.WAITING) if tip else 0,
+        has_accounts=(stage / parts.FILES / parts.ACCOUNTS).is_file(),
+        damaged=damaged,
+    )
+
+
+def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
+    """Delete the files below ``stage`` whose last day is over; return how many lists they were."""
+    over = [stage / name for name, day in last_days.items() if date.fromisoformat(day) < today]
+    count = sum(path.suffix.lower() == ".csv" and path.exists() for path in over)
+    for path in over:
+        path.unlink(missing_ok=True)
+    return count
+
+
+def _gather_receipts(state: ServerState, folder: Path) -> tuple[str, ...]:
+    """Put the receipts of the store, and those that only a proposal names so far, into ``folder``.
+
+    Returns the names of those of which the server has only damaged copies.
+    """
+    erased, store = parts.erased_digests(state), state.receipts
+    names = set(ReceiptFolder(store).names() if store else ())
+    for name in sorted(names):
+        # A damaged one is taken from the lists' repository below.
+        if (
+            store
+            and Path(name).stem not in erased
+            and look_up(ReceiptFolder(store), Path(name).stem).is_sound
+        ):
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            try:
+                os.link(store / name, folder / name)
+            except OSError:  # another file system
+                shutil.copy2(store / name, folder / name)
+    if (state.lists / "HEAD").is_file():
+        with BlobReader(state.lists, most=None) as reader:
+            for ref, blob in refs_below(state.lists, RECEIPTS).items():
+                names.add(ref.removeprefix(RECEIPTS))
+                path = folder / ref.removeprefix(RECEIPTS)
+                if path.stem not in erased and not path.exists():
+                    content = reader.read(blob) or b""
+                    if stored_of(path.stem, path.suffix[1:], content).is_sound:
+                        write_atomic(path, content)
+    left_out = (name for name in names if Path(name).stem not in erased and not (folder / name).exists())
+    return tuple(sorted(left_out))

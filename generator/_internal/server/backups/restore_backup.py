@@ -1,0 +1,183 @@
+"""Restores a backup onto a new server, keeping any newer data that was pushed to it meanwhile.
+
+``parts`` is the module ``backup_state``, which names the files in a backup.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from generator._internal.git.purge.erased_history import prune
+from generator._internal.git.queries import reaches
+from generator._internal.git.remote.catch_up import CONTINUES
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.git.remote.remote_sync import refs_below
+from generator._internal.git.run_git import git_lines, git_output, git_text, run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.restic import Restic, ResticSnapshot, without_password
+from generator._internal.publish.releases.release_folders import open_target
+from generator._internal.records.receipt_store import ReceiptFolder
+from generator._internal.server.backups import backup_state as parts
+from generator._internal.server.backups.backup_state import purges_in, tip_of
+from generator._internal.server.backups.continue_log import commit_folder, open_work
+from generator._internal.server.backups.former_places import remember_destination
+from generator._internal.server.backups.make_backup import drop_expired, open_backups
+from generator._internal.server.backups.waiting_lists import restore_waiting
+from generator._internal.server.server_state import ServerState, read_state, server_key
+
+
+def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSnapshot]:
+    """Return the backup whose id begins with ``name`` (the newest for ""), and the newest."""
+    snapshots = restic.snapshots()
+    named = [snapshot for snapshot in snapshots if snapshot.name.startswith(name)]
+    if not named:
+        raise SetupError(
+            _("{place} 里没有这样的备份。有的是：{names}").format(
+                place=without_password(restic.place),
+                names="、".join(
+                    f"{snapshot.name[:8]}（{snapshot.moment:%Y-%m-%d %H:%M}）" for snapshot in snapshots
+                )
+                or "0",
+            )
+        )
+    if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
+        raise SetupError(_("这份备份以后清除过个人信息，不能用它恢复。请用更新的"))
+    return named[-1], snapshots[-1]
+
+
+def restore_backup(
+    state: ServerState, restic: Restic, snapshot: ResticSnapshot, home_folder: Path | None, today: date
+) -> Iterator[str]:
+    """Restore ``snapshot`` and yield what the operator must know; raises SetupError.
+
+    Every step can be repeated, and until ``settle_log`` has run the server neither publishes nor backs up.
+    """
+    with parts.staging_folder(state.repository) as stage:
+        restic.fetch(snapshot, stage)
+        metadata = json.loads((stage / parts.FACTS).read_bytes())
+        (state.repository / parts.RESTORING).write_text(snapshot.tags["log"], "ascii")
+        erased = parts.erased_digests(state)
+        pinned = metadata["pinned_day"]
+        drop_expired(stage, metadata["last_days"], date.fromisoformat(pinned) if pinned else today)
+        yield from _restore_records(state.repository, stage / parts.BUNDLE, metadata)
+        private = open_work(state)
+        state = read_state(state.repository)
+        if metadata["lists_tip"]:
+            yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"])
+            yield from _restore_waiting(state, stage)
+        if private is not None and (stage / parts.LOOSE_LISTS).is_dir():
+            shutil.copytree(stage / parts.LOOSE_LISTS, private, dirs_exist_ok=True)
+        _restore_receipts(state, stage / parts.RECEIPTS, erased | parts.erased_digests(state))
+        yield from _restore_files(state, stage / parts.FILES, home_folder)
+        _take_over_backups(state.repository, restic)
+        settings = metadata["settings"]
+        if (key_file := stage / parts.FILES / parts.GIVEN_KEY).is_file():
+            settings["key"] = str(server_key(state.repository).with_name(parts.GIVEN_KEY))
+            parts.write_secret(Path(settings["key"]), key_file.read_bytes())
+        for name, value in settings.items():
+            if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
+                run_git(state.repository, "config", f"cunwu.{name}", value)
+        # What was restored from may be a copy of the place that the old server wrote to.
+        destination = without_password(parts.backup_destination(state.repository))
+        for former in sorted({without_password(restic.place), metadata.get("place", "")} - {destination, ""}):
+            remember_destination(state.repository, former, snapshot.tags["erasures"])
+            yield _("以后备份到 {place}；{former} 里的不再清理").format(place=destination, former=former)
+
+
+def _take_over_backups(repository: Path, restic: Restic) -> None:
+    """Go on with the backups that were restored from, unless the server has working ones of its own."""
+    if destination := parts.backup_destination(repository):
+        with suppress(SetupError):
+            open_backups(repository, destination).snapshots()
+            return
+    parts.write_secret(parts.backup_key(repository), f"{restic.key}\n".encode())
+    run_git(repository, "config", "cunwu.backup", destination or restic.place)
+
+
+def _restore_records(repository: Path, bundle: Path, metadata: dict[str, Any]) -> Iterator[str]:
+    existing, saved = purges_in(repository), set(metadata["purges"])
+    if existing - saved:
+        yield _("推送上来的历史在备份以后清除过个人信息：留着它，不取备份里的历史")
+        return
+    tip, present = tip_of(repository), refs_below(repository)
+    heads = dict(line.split()[::-1] for line in git_lines(repository, "bundle", "unbundle", str(bundle)))
+    newest = heads.pop("HEAD")
+    is_purged = bool(tip and saved - existing)
+    for ref in present if is_purged else ():
+        run_git(repository, "update-ref", "-d", ref)
+    for ref, name in heads.items():
+        if is_purged or ref not in present:
+            run_git(repository, "update-ref", ref, name)
+    if not tip or not reaches(repository, tip, newest):
+        run_git(repository, "update-ref", "HEAD", newest)
+    if is_purged:
+        prune(repository)
+        yield _("推送上来的是清除个人信息以前的历史，已经删去：那份克隆请删掉，重新克隆")
+    elif tip and not reaches(repository, "HEAD", tip):
+        yield _("推送上来的历史缺少备份里的提交，已经换成备份的：请在那份克隆里 git pull --rebase，再推送")
+
+
+def _restore_lists(lists: Path, folder: Path, saved_tip: str) -> Iterator[str]:
+    trailer, tip = f"{CONTINUES}: {saved_tip}", tip_of(lists)
+    if tip:
+        is_restored = git_output(lists, "log", "--format=%H", "--fixed-strings", f"--grep={trailer}")
+        is_purged_since = any(not (folder / path).exists() for path in purges_in(lists))
+        if is_restored or is_purged_since or reaches(lists, tip, saved_tip):
+            return
+        yield _("推送上来的名单缺少备份里的改动，已经换成备份的：请在那份克隆里再运行 cunwu sync")
+    commit_folder(lists, folder, f"{_('从备份恢复名单')}\n\n{trailer}", parent="")
+    if tip:
+        prune(lists)
+
+
+def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
+    # What waited before a later purge may hold what was erased.
+    if any(not (stage / parts.LISTS / path).exists() for path in purges_in(state.lists)):
+        return
+    if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):
+        text = _("这些等待审核的名单没有取回，因为它们要改的名单已经不同了，请重新交：{paths}")
+        yield text.format(paths="、".join(paths))
+
+
+def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:
+    names = [name for name in ReceiptFolder(folder).names() if Path(name).stem not in erased]
+    if names:
+        paths = "".join(f"{folder / name}\n" for name in names).encode()
+        blobs = git_text(state.lists, "hash-object", "-w", "--no-filters", "--stdin-paths", content=paths)
+        updates = (
+            f"update {RECEIPTS}{name} {blob}\n" for name, blob in zip(names, blobs.split(), strict=True)
+        )
+        run_git(state.lists, "update-ref", "--stdin", content="".join(updates).encode())
+    if state.receipts is not None:
+        for name in names:
+            ReceiptFolder(state.receipts).put(name, (folder / name).read_bytes())
+
+
+def _restore_files(state: ServerState, folder: Path, home_folder: Path | None) -> Iterator[str]:
+    open_target(state.target)
+    for name, path in parts.single_files(state, home_folder).items():
+        if not (folder / name).is_file():
+            continue
+        saved, existing = (folder / name).read_bytes(), path.read_bytes() if path.is_file() else b""
+        if path.parent == server_key(state.repository).parent:
+            # The county's list of signers knows the old key, not the one that this server made.
+            parts.write_secret(path, saved)
+            if name == parts.ACCOUNTS:
+                yield _(
+                    "填报台的账号已经取回，新装的填报台自己会接过去，安装时印出的邀请随之作废。"
+                    "备份以后停用的账号又能登录了，改过的口令也回到原来的：请管理员再停用、重设一次。"
+                    "草稿和没有用过的邀请不在备份里"
+                )
+        elif name == "authorized_keys":
+            if missing := [line for line in saved.splitlines() if line not in existing.splitlines()]:
+                parts.write_secret(path, b"\n".join([*existing.splitlines(), *missing, b""]))
+                yield _("推送人的公钥已经放回 {file}：备份以后停用的，请再删一次").format(file=path)
+        elif not existing:
+            path.write_bytes(saved)

@@ -1,0 +1,1 @@
+"""Checks who may push which commits."""

@@ -1,0 +1,137 @@
+"""Checks of ``cunwu doctor`` on the installation: repositories, hooks, key and nightly job.
+
+The "store" is the server's bare repository of public data; lists of persons have a second one. A "reading" is
+the result of one check.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+from generator._internal.git.hooks.hook_templates import (
+    MARKER,
+    list_scripts,
+    nightly_script,
+    publishing_script,
+    scripts,
+)
+from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.run_git import git_output, try_git
+from generator._internal.messages import _
+from generator._internal.model.log_signatures import NAME as SIGNATURES
+from generator._internal.programs.run_program import run_program
+from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.server.server_health import Health, HealthReading
+from generator._internal.server.server_state import ServerState, server_key, stored_setting
+
+
+def examine_store(state: ServerState, publish: Path) -> Iterator[HealthReading]:
+    """Yield the readings of a server whose publishing script is ``publish``."""
+    yield _check_public_repository(state)
+    yield _check_hooks(state, publish)
+    if stored_setting(state.repository, "lists"):
+        yield from (_check_lists_repository(state), _check_signing_key(state))
+    else:
+        message = _("这是以前装的服务器，还没有名单的仓库和日志的密钥")
+        yield HealthReading(
+            "lists-repository", Health.DOUBTFUL, message, _("再运行一次 cunwu install-server")
+        )
+    if job := stored_setting(state.repository, "schedule"):
+        yield _check_nightly_job(Path(job))
+
+
+def _is_intact(repository: Path) -> bool:
+    """Return whether git finds every object that a bare repository's refs lead to."""
+    arguments = (f"--git-dir={repository}", "fsck", "--connectivity-only", "--no-dangling")
+    return try_git(Path(repository.anchor), *arguments).returncode == 0
+
+
+def _has_commits(folder: Path) -> bool:
+    return git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD") is not None
+
+
+def _check_public_repository(state: ServerState) -> HealthReading:
+    store = state.repository
+    if not _is_intact(store) or ((state.target / CURRENT).is_symlink() and not _has_commits(store)):
+        message = _("记录的仓库 {folder} 空了，或有损坏").format(folder=store)
+        return HealthReading("repository", Health.BAD, message, _("照手册的「备份、恢复、体检」恢复"))
+    if _has_commits(store) and not (state.work / "site_config/county.yaml").is_file():
+        message = _("工作文件夹 {folder} 里没有县的仓库，名单和票据没法查").format(folder=state.work)
+        advice = _("用接收推送的用户运行 sh {script}，看它说的原因")
+        return HealthReading(
+            "repository", Health.BAD, message, advice.format(script=store / "hooks/cunwu-night")
+        )
+    return HealthReading("repository", Health.GOOD, _("记录的仓库读得到，历史不缺"))
+
+
+def _check_lists_repository(state: ServerState) -> HealthReading:
+    work = state.lists_work
+    # A clone that was made by hand follows a remote of its own.
+    was_filled = work and (work / ".git").is_dir() and _has_commits(work) and not git_output(work, "remote")
+    if _is_intact(state.lists) and (not was_filled or _has_commits(state.lists)):
+        return HealthReading("lists-repository", Health.GOOD, _("名单的仓库读得到，历史不缺"))
+    return HealthReading(
+        "lists-repository",
+        Health.BAD,
+        _("名单的仓库 {folder} 不在、空了，或读不了").format(folder=state.lists),
+        _("坏的先移开，再运行一次 cunwu install-server，然后请有名单、票据的人运行 cunwu sync"),
+    )
+
+
+def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
+    store = state.repository
+    wanted = {store: [*scripts(is_server=True), publishing_script(publish), nightly_script(store, publish)]}
+    if os.access(state.lists / "HEAD", os.R_OK):
+        wanted[state.lists] = [*list_scripts(store)]
+    texts = {
+        folder / (git_output(folder, "rev-parse", "--git-path", "hooks") or "hooks") / name: text.encode()
+        for folder, hooks in wanted.items()
+        for name, text in hooks
+    }
+    found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
+    advice = _("再运行一次 cunwu install-server")
+    if inactive := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
+        message = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(inactive))
+        return HealthReading("hooks", Health.BAD, message, advice)
+    if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
+        message = _("钩子改动过，或不是现在这个程序装的：{files}").format(files="、".join(other))
+        return HealthReading("hooks", Health.DOUBTFUL, message, advice)
+    return HealthReading("hooks", Health.GOOD, _("钩子都能运行"))
+
+
+def _check_signing_key(state: ServerState) -> HealthReading:
+    key = state.key
+    if not shutil.which("ssh-keygen"):
+        return HealthReading("key", Health.DOUBTFUL, _("找不到 ssh-keygen，没有查给日志签名的密钥"))
+    public = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(key)]).stdout.split()[1:2]
+    # The hook finds the server's own key among the signers by this file.
+    public_key_file = key.with_name(f"{key.name}.pub")
+    is_server_key = key == server_key(state.repository)
+    if not public or (
+        is_server_key
+        and not (os.access(public_key_file, os.R_OK) and public[0] in public_key_file.read_bytes())
+    ):
+        message = _("给日志签名的密钥 {file} 不在、读不了，或和它的公钥不是一对").format(file=key)
+        return HealthReading(
+            "key", Health.BAD, message, _("从备份放回去，或再运行一次 cunwu install-server 换一把")
+        )
+    if public[0].decode() in (git_output(state.repository, "cat-file", "blob", f"HEAD:{ALLOWED}") or ""):
+        return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用，已经登记"))
+    if not is_server_key or git_output(state.repository, "cat-file", "-e", f"HEAD:{SIGNATURES}") is not None:
+        message = _("密钥 {file} 没有登记，新的日志没有核对得了的签名").format(file=key)
+        return HealthReading("key", Health.DOUBTFUL, message, _("把它的公钥写进 {file}").format(file=ALLOWED))
+    return HealthReading("key", Health.GOOD, _("给日志签名的密钥能用；还没有登记，日志不签名"))
+
+
+def _check_nightly_job(job: Path) -> HealthReading:
+    exists = job.is_file() and job.stat().st_size > 0
+    if exists and job.suffix == ".timer":
+        exists = job.with_suffix(".service").is_file() and bool(shutil.which("systemctl"))
+        exists = exists and run_program(["systemctl", "is-active", "--quiet", job.name]).returncode == 0
+    if exists:
+        return HealthReading("schedule", Health.GOOD, _("每夜的定时任务在 {file}").format(file=job))
+    message = _("每夜的定时任务 {file} 不在，或停了").format(file=job)
+    return HealthReading("schedule", Health.BAD, message, _("再运行一次 cunwu install-server"))
