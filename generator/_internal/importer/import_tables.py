@@ -148,9 +148,8 @@ def import_tables(
         ),
         names_books=lambda village, item: (
             not all(
-                stored.table.has_default(name)
+                any(map(stored.table.has_default, item.schema.rows.accounts or ()))
                 for stored in read_package(village).of_item(item.name)
-                for name in item.schema.rows.accounts or ()
             )
         ),
     )

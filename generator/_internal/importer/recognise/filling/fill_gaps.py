@@ -127,18 +127,16 @@ def fill_gaps(
 def _fill_unnamed_book(
     records: Sequence[Record], item: DisclosureItem, around: Surroundings, spellings: Spellings
 ) -> None:
-    """Give the schema's defaults to a single book of which nothing names an entity or an account."""
-    columns = [item.schema.field_named(name) for name in series_columns(item)]
-    is_named = any(
-        series != tuple(column.default for column in columns) for series in around.closings
-    ) or any(
-        any(record.cells[column.name] for record in records)
-        or accounts_in_titles(around.texts, account_words(column, spellings))
-        for column in columns
-    )
-    if not is_named and _count_openings(records, item) <= 1:
-        for record in records:
-            record.cells.update({column.name: column.default for column in columns})
+    """Give a single book the schema's default for the entity or the account that nothing names."""
+    for at, name in enumerate(series_columns(item) if _count_openings(records, item) <= 1 else ()):
+        column = item.schema.field_named(name)
+        is_named = (
+            any(series[at] != column.default for series in around.closings)
+            or any(record.cells[name] for record in records)
+            or accounts_in_titles(around.texts, account_words(column, spellings))
+        )
+        for record in () if is_named else records:
+            record.cells[name] = column.default
 
 
 def _opening_matches_one_account(
