@@ -279,9 +279,11 @@ def test_a_folder_without_sheets_is_called_a_folder(root, tmp_path):
 
 
 @pytest.mark.parametrize("written", ["2026/3/1", "2026-03-01。", "2026.03.01."])
-def test_a_date_in_another_form_is_answered_with_what_to_write(root, written):
+def test_a_date_in_another_form_is_accepted(root, written):
     path = root / VILLAGE / "meeting/2026-03-01.yaml"
     path.parent.mkdir(exist_ok=True)
     path.write_text(f"会议日: {written}\n", "utf-8")
 
-    assert "规定写法的日期：2026-03-01，" in cunwu("check", "--root", root).stdout
+    printed = cunwu("check", "--root", root).stdout
+
+    assert ("「议题」" in printed, "「会议日」" in printed) == (True, False)

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN, damage_of
-from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
@@ -36,7 +34,6 @@ _CONSTRAINT_CODES = {
 _EXAMPLES = {"number": "1234.50", "integer": "12", "date": "2026-03-05", "boolean": TRUE_TEXTS[0]}
 # An amount whose only fault can be its number of places.
 _PLAIN = re.compile(r"-?(?:0|[1-9][0-9]{0,14})(?:\.[0-9]{1,8})?")
-_STOPS = "。.．，,；; "
 _CHARACTER_NAMES = {"\t": N_("制表符"), "\r": N_("回车符")}
 
 
@@ -169,10 +166,6 @@ class TableReader:
 
     def _finding(self, constraint: str, field: Field, text: str, place: Place) -> Finding:
         constraints = field.constraints
-        day = _lenient_date(text) if constraint == "type" and field.type == "date" else None
-        if day is not None and (value := self._quotable(field, text)) != HIDDEN:
-            example = _("：{day}，用短横，后面不加标点").format(day=day.isoformat())
-            return Finding.of("cell-type", place, value=value, expected=_("规定写法的日期"), example=example)
         return Finding.of(
             _CONSTRAINT_CODES.get(constraint, "cell-type"),
             place,
@@ -233,14 +226,6 @@ def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:
     unseen = UNSEEN.search(text)
     if unseen is not None:
         yield Finding.of("cell-unseen", place, character=f"U+{ord(unseen[0]):04X}")
-
-
-def _lenient_date(text: str) -> date | None:
-    """Return the date that a text states in another form than the records', such as 2026/3/5。"""
-    try:
-        return read_day(text.rstrip(_STOPS), None)
-    except ValueError:
-        return None
 
 
 def _repeats(table: Table, names: tuple[str, ...]) -> bool:
