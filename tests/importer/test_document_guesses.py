@@ -59,6 +59,29 @@ def test_the_only_vote_of_a_meeting_is_taken(line: str, yes: str):
     assert (found.fields["表决.0.同意"], found.notes) == (yes, ())
 
 
+@pytest.mark.parametrize(
+    ("item", "stated", "others", "cell"),
+    [
+        ("election", "登记选民8l2人", "，参加投票702人，发出选票702张", "投票.1.登记选民"),
+        ("election", "登记选民：8l2", "，参加投票702人，发出选票702张", "投票.1.登记选民"),
+        ("election", "登记选民约800余人", "，参加投票702人，发出选票702张", "投票.1.登记选民"),
+        ("election", "登记选民812人", "", "投票.1.登记选民"),
+        ("village_rules", "十几人同意", "，应到25人，实到20人", "表决.1.同意"),
+    ],
+)
+def test_an_optional_count_that_is_stated_but_not_taken_is_quoted(item, stated, others, cell):
+    found = read(item, "公告", f"{stated}{others}。")
+
+    assert cell.replace(".1.", ".0.") not in found.fields
+    assert [stated in note for note in found.notes if cell in note] == [True]
+
+
+def test_an_article_about_voting_states_no_count():
+    found = read("village_rules", "村规民约", "第一条 修改须三分之二以上村民到会，经同意后三日内公布。")
+
+    assert not [note for note in found.notes if "表决" in note]
+
+
 def test_a_table_of_votes_gets_the_attendance_above_it():
     found = read("meeting", *MET, table("反对|弃权|同意", "1|2|17"))
 

@@ -34,7 +34,9 @@ _WORDS = {
 # Only these words may stand between a name and its count: 同意由张某等3人办理 is no vote.
 _BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任|委员|选?票|[人户总数共计有为是、]){0,8}"
 _COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
-_BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9%]|[.,，\s][0-9])"
+_BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9A-Za-z%余多]|[.,，\s][0-9])"
+# What looks like a count, whether or not it can be read: 8l2, 十几, 800余.
+_ROUGH = r"[0-9零一二两三四五六七八九十百千][0-9A-Za-z.\s零一二两三四五六七八九十百千]{0,8}\w??"
 # What may be left of a line whose counts were taken, without anything being lost.
 _FILLER_WORDS = lazy_regex(r"(?:参[加会]|出席|到会|表决|投票)(?:人员|人数|情况|结果)|其中|[\W_]")
 _FAILED = lazy_regex("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:表决|审议)?通过|否决(?!权)")
@@ -49,7 +51,7 @@ _MOTION = lazy_regex(
 def take_votes(reading: DocumentReading) -> None:
     """Take 应到 42 人、实到 38 人、同意 36 票 into a row of the list that has most of these columns.
 
-    A count that would be a guess stays empty, so that the check asks for it; a note quotes the candidates.
+    A count that would be a guess or cannot be read stays empty, and a note quotes the text.
     """
     # A row that has filled a field or a list is not read again; a sentence may still hold counts.
     texts = {
@@ -63,7 +65,9 @@ def take_votes(reading: DocumentReading) -> None:
     }
     list_name = max(counted, key=lambda candidate: len(counted[candidate]), default="")
     if not list_name or len(counted[list_name]) < _MIN_COUNTS:
+        reading.notes += [note for name in counted for note in _unread_counts(reading, name, texts, ())][:1]
         return
+    reading.notes += _unread_counts(reading, list_name, texts, counted[list_name])
     schema, mentions, cells = reading.item.parts[list_name], counted[list_name], {}
     rows = rows_of(reading.fields, list_name)
     if rows:
@@ -116,22 +120,45 @@ def _words_found_in(words: Sequence[str], texts: Iterable[str]) -> set[str]:
     return set(re.findall("|".join(map(re.escape, sorted(words, key=len, reverse=True))), joined))
 
 
-def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
-    """Return the mentions of each integer column."""
+def _count_words(schema: TableSchema) -> tuple[dict[str, str], str]:
+    """Return the integer columns by each word for them, and a pattern of these words."""
     columns = {
         word: column.name
         for column in schema.fields
         if column.type == "integer"
         for word in (column.name, *column.aliases, *_WORDS.get(column.role or "", ()))
     }
+    return columns, "|".join(map(re.escape, sorted(columns, key=len, reverse=True)))
+
+
+def _unread_counts(
+    reading: DocumentReading, list_name: str, texts: Mapping[int, str], read: Iterable[str]
+) -> list[str]:
+    """Return a note on the optional counts that are stated but not ``read``: no check will ask for them."""
+    schema = reading.item.parts[list_name]
+    columns, names = _count_words(schema)
+    settled = {*read, *(name for row in rows_of(reading.fields, list_name) for name in row)}
+    settled |= {column.name for column in schema.fields if column.is_required}
+    stated = rf"({names}){_BETWEEN}(?:[:：｜\s]*\w{{0,2}}?{_ROUGH}[人名位票张户]|\s*[:：｜]\s*{_ROUGH})"
+    unread: dict[str, list[CountMention]] = {}
+    for index, text in texts.items() if columns else ():
+        for match in re.finditer(rf"{stated}|{_ROUGH}[人票]({names})(?!的)", text):
+            name, hit = columns[match[1] or match[2]], CountMention(index, match.start(), match[0], "")
+            if name not in settled and not _is_cited(reading, hit, None):
+                unread.setdefault(name, []).append(hit)
+    return [_question(list_name, _("拿不准原文的数"), list(unread), unread)] if unread else []
+
+
+def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
+    """Return the mentions of each integer column."""
+    columns, names = _count_words(schema)
     if not columns:
         return {}
-    names = "|".join(map(re.escape, sorted(columns, key=len, reverse=True)))
     # One pattern, so that a number belongs to one name: 36票同意2票反对.
     mention = re.compile(
         rf"(?<![不未无])(?P<name>{names}){_BETWEEN}\s*"
         rf"(?:[:：｜]?\s*(?P<count>{_COUNT})\s*[人名位票张户]|[:：｜]\s*(?P<bare>{_BARE}))"
-        rf"|(?:(?<![0-9.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
+        rf"|(?:(?<![0-9A-Za-z.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
     )
     found: dict[str, list[CountMention]] = {}
     for index, text in texts.items():
