@@ -93,6 +93,8 @@ def test_a_register_saved_in_any_way_has_the_same_lines():
         HEAD + ROWS.replace("2026-10-08", "08/10/2026").replace("2026-10-20", "20/10/2026"),
         HEAD + ROWS.replace("2026-10-20", HEAD + "2026-10-20"),
         HEAD + ROWS.replace("2026-10-08", "10.8").replace("2026-10-20", "10.20"),
+        HEAD + ROWS.replace("2026-10-01,上月结转", "2026/9/30,上月结余资金"),
+        HEAD + ROWS + "10月31日,本月收入,800,\n10月31日,本月支出,,320.5\n10月31日,账上还剩,5479.5,\n",
         (HEAD + ROWS).replace(",", "，"),
         (HEAD + ROWS).replace(",", ";").replace(".5", ",5"),
         HEAD.replace("收入", "收入（万元）") + ROWS.replace("5000", "0.5").replace("800", "0.08"),
@@ -112,7 +114,9 @@ def test_a_ledger_of_four_columns_has_its_opening_and_its_entries(text: str):
     ]
 
 
-@pytest.mark.parametrize("summary", ["电费合计", "上缴结余资金", "工资总额", "收回上年结余"])
+@pytest.mark.parametrize(
+    "summary", ["电费合计", "上缴结余资金", "工资总额", "收回上年结余", "还上年余款", "剩余款"]
+)
 def test_an_entry_that_is_worded_like_a_total_or_a_balance_stays(summary: str):
     table, findings = ledger(f"{HEAD}{ROWS}2026-10-21,{summary},,320.5\n")
 

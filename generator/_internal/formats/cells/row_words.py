@@ -48,8 +48,8 @@ SIGNATURE = lazy_regex(
 )
 # Words that say when and where a balance is held. A label with any other word may be an entry's.
 _BALANCE_WORDS = lazy_regex(
-    r"余额|结[余存转]|滚存|转[来入]|现金|银行|存款|库存|账[面上户]|金额|截[至止]|[0-9一二三四五六七八九十]"
-    r"|[承接上下前本当个月期季年页份度日初末底数():]"
+    r"余额|结[余存转]|滚存|转[来入]|现金|银行|存款|库存|账[面上户]|金额|资金|还剩|截[至止]|[0-9一二三四五六七八九十]"
+    r"|[承接上下前本当个月期季年页份度日初末底数剩余的钱():]"
 )
 _EARLIER = lazy_regex(r"上[个一]?[月期季年]|初|前|原有|^[承接]|转来|去年")
 _LATER = lazy_regex(r"本|末|底|下|当|现有|截")

@@ -32,7 +32,7 @@ class ImportContext:
     returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
     the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
     returns the row numbers of a table, named by its stem, that other records point to, and ``slugs`` those
-    of the stored files of a period. ``names_books`` tells whether a village's ledgers name entity and account,
+    of the stored files of a period. ``names_books`` tells if a village's ledgers name entity and account,
     ``is_unclassified`` whether a period is on record without categories.
     """
 

@@ -250,6 +250,11 @@ RECORDS: dict[str, Wording] = {
         ),
         example="finance/2026-02.csv 第 2 行",
     ),
+    "expenses-negative": Wording(
+        N_("支出全是负数，照这样算，结余会越花越多"),
+        N_("请去掉负号；确实都是退款或冲销的，请加上「余额」一列"),
+        example="finance/2026-02.csv 第 1 行「支出」",
+    ),
     "date-ambiguous": Wording(
         N_("这一列的日期定不下是哪一天：分不清年、月、日，或者 9.3 这样的可能是 9.30"),
         N_("请把这一列写成年在前的样子，例如 2026-03-04 或 2026/3/4"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import timedelta
 from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import is_plain_decimal
@@ -18,6 +19,10 @@ Columns = Mapping[str, list[str]]
 def figure(text: str) -> Decimal:
     """Return the number in a respelt cell; zero for an empty or unreadable one."""
     return Decimal(text) if is_plain_decimal(text) else ZERO
+
+
+def _eve_of(period: Period) -> str:
+    return (period.start - timedelta(days=1)).isoformat()
 
 
 class Ledger:
@@ -64,11 +69,18 @@ class Ledger:
             ):
                 self.opened_as_income += figure(self.income[row])
                 self.balance[row], self.income[row], self.expense[row] = str(amount), "", ""
+            is_stated = bool(self.category[row])
             self.category[row] = self.category[row] or "".join(self._opening_words[:1])
             if role and not self.lead[row] and not self.date[row][:1].isdecimal():
                 self.lead[row], self.date[row] = self.date[row], ""
-            if period is not None and not self.date[row]:
+            if period is not None and self.date[row] in ("", *([] if is_stated else [_eve_of(period)])):
                 self.date[row] = period.start.isoformat()
+
+    @property
+    def has_signed_expenses(self) -> bool:
+        """Return whether all of several expenses are negative, as a bank may write them."""
+        amounts = list(filter(None, map(figure, self.expense)))
+        return len(amounts) > 1 and max(amounts) < 0
 
     def enter(self, row: int) -> None:
         """Carry the balance of an account over its next entry."""

@@ -65,7 +65,12 @@ def _read(sheet: Sheet, file: str, reader: TableReader, village: Village | None)
     )
     ledger = Ledger(columns, schema, len(rows)) if schema.rows.accounts is not None else None
     if ledger:
-        ledger.settle_openings(period, has_balances=schema.name_of("balance") in found)
+        has_balances = schema.name_of("balance") in found
+        ledger.settle_openings(period, has_balances=has_balances)
+        if not has_balances and ledger.has_signed_expenses:
+            raise UnreadableError(
+                "expenses-negative", Place(file, sheet.heading[0], schema.name_of("expense"))
+            )
     totals = TotalRows(columns, schema, ledger)
     wrong_totals = totals.prove(lines, file)
     if totals.rows:

@@ -20,6 +20,12 @@ _Difference = tuple[str, str, Decimal | None]
 _LONGEST_NAME = 3
 
 
+def _names_only_a_sum(text: str) -> bool:
+    """Return whether a ledger's row is called a month's sum and nothing else, as 本月支出 is."""
+    label = normalise_label(text)
+    return len(label) > len("支出") and proposed_role(label) is Role.TOTAL and not total_name(label)
+
+
 class TotalRows:
     """The ``rows`` of a table that are no entries, each with its role."""
 
@@ -62,6 +68,8 @@ class TotalRows:
         for row in range(1, self._count) if ledger and "" in ledger.category else ():
             if ledger and ledger.role_of(row) in (Role.CLOSING, Role.BALANCE):
                 yield row, Role.CLOSING
+            elif ledger and not ledger.category[row] and _names_only_a_sum(ledger.lead[row]):
+                yield row, Role.TOTAL
 
     def _labels(self) -> Iterator[tuple[int, str]]:
         """Yield the labels of totals: in the column that names a row, or left of the figures."""

@@ -60,7 +60,9 @@ class TableLayout:
         name_field = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
         fields = (name_field, *(field for field in visible if field is not name_field))
         summary = _summary_columns(fields[1:]) if folded else {}
-        if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS:
+        # A short ledger reads like a full one.
+        is_short = any(field.default and field.name in hidden for field in schema.fields)
+        if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS and not is_short:
             summary = {}
         minor = _minor_columns(fields, summary) if summary else {}
         head = "".join(
