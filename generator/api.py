@@ -172,13 +172,16 @@ class CountyRecords:
 
     def build(self, as_of: date, *, workers: int = 1) -> BuildReportOfDicts:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
+        from generator._internal.audit.builder.county_audit import AUDIT_STEP
         from generator._internal.builder.build_county import run_build
         from generator._internal.builder.build_paths import BuildPaths
         from generator._internal.builder.build_report import BuildReportOfDicts
 
         self._reopen()
         root = self._config.root
-        return BuildReportOfDicts.of(run_build(root, BuildPaths.below(root), as_of=as_of, workers=workers))
+        return BuildReportOfDicts.of(
+            run_build(root, BuildPaths.below(root), as_of=as_of, audit_step=AUDIT_STEP, workers=workers)
+        )
 
     def _reopen(self) -> None:
         """Forget what was read, so that no table contradicts the run that follows."""

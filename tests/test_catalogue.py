@@ -82,6 +82,7 @@ _DATA_MODULES = {
     "scaffold/init_answers.py",
     "scaffold/plan_villages.py",
     "scaffold/village_list.py",
+    "scaffold/stray_rows.py",
     "messages/languages.py",
     "git/commit_text.py",
     "history/corrections/changed_parties.py",
@@ -119,6 +120,8 @@ _DATA_FOLDERS = (
     "audit/flags/",
     "audit/bank/",
     "checks/books/",
+    "checks/bank_marks/",
+    "workbooks/",
     "records/saved/",
 )
 

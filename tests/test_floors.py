@@ -26,6 +26,7 @@ FLOOR = {
     "checks": 6,
     "privacy": 7,
     "reports": 8,
+    "workbooks": 8,
     "diff": 9,
     "history": 10,
     "site": 11,
@@ -42,22 +43,9 @@ FLOOR = {
     "api": 19,
     "cli": 19,
 }
-STILL_IMPORTING_A_PART = {
-    "builder.build_county",
-    "builder.portal.portal_renderer",
-    "builder.summarise_village",
-    "builder.village_builder",
-    "exports.export_county",
-    "publish.display_periods",
-    "publish.mirrors.bucket_objects",
-    "publish.private_pages",
-    "publish.releases.fill_release",
-    "publish.verify.publication_proof",
-    "scaffold.upgrade_records",
-    "scaffold.village_list",
-    "site.portal.guide_page",
-    "site.village_data",
-}
+PARTS = {"importer", "audit", "server", "desk"}
+# These put the core and the parts together. Every other folder is the core.
+ENTRANCES = {"commands", "_compat", "api", "cli"}
 # Each outside library, and the only modules or folders that may know it.
 DOORS = {
     "frictionless": ("records.frictionless_adapter",),
@@ -176,8 +164,19 @@ def test_arrows_only_point_down():
         f"{name} must not import {target}"
         for name in MODULES
         for target in imports_of(name)
-        if inner_name(name) not in STILL_IMPORTING_A_PART
         if target.startswith("generator.") and not may_import(folder_of(name), folder_of(target))
+    ]
+
+    assert wrong == []
+
+
+def test_the_core_imports_none_of_the_four_parts():
+    wrong = [
+        f"{name} must not import {target}"
+        for name in MODULES
+        if folder_of(name) not in PARTS | ENTRANCES
+        for target in imports_of(name)
+        if target.startswith("generator.") and folder_of(target) in PARTS
     ]
 
     assert wrong == []

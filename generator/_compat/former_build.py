@@ -11,13 +11,15 @@ import threading
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from datetime import date
 from pathlib import Path
 from typing import Any, BinaryIO
 
+from generator._compat import former_audit
 from generator._compat.former_caches import Overview, Past, Sources, mark_of_part, restored
 from generator._compat.former_dicts import finding_of_mapping
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder import build_county
 from generator._internal.builder.build_lock import LOCK_TIMEOUT
 from generator._internal.builder.build_paths import BuildPaths
@@ -356,8 +358,9 @@ class _CrewExecutor:
     crew: Any
 
     def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
-        self.crew.begin(tasks, context)
-        yield from self.crew.carry_out(tasks, context)
+        order = former_audit.BuildContext(**{one.name: getattr(context, one.name) for one in fields(context)})
+        self.crew.begin(tasks, order)
+        yield from self.crew.carry_out(tasks, order)
 
 
 def run_build(
@@ -375,6 +378,7 @@ def run_build(
         root,
         places,
         as_of=as_of,
+        audit_step=AUDIT_STEP,
         executor=None if crew is None else _CrewExecutor(crew),
         workers=workers,
         progress=progress,
@@ -404,7 +408,9 @@ class Around:
 
 def _portal_context(around: Around) -> PortalContext:
     folders = (around.site, around.audit, around.work, around.cache)
-    return PortalContext(*folders, around.as_of, around.setup, around.engine, around.head)
+    return PortalContext(
+        *folders, around.as_of, around.setup, around.engine, around.head, audit_step=AUDIT_STEP
+    )
 
 
 def write_portal(

@@ -5,10 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
-from functools import lru_cache, wraps
+from functools import lru_cache, partial, wraps
 from inspect import signature
 from typing import Any
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.audit.site import audit_boards, audit_site, audit_townships, correction_flags
 from generator._internal.builder import build_county, built_sites, scan_other_files
 from generator._internal.builder.build_report import BuildReport, BuildReportOfDicts
@@ -194,7 +195,7 @@ annotation = _adapted(check.annotation, finding=finding_of_mapping)
 permission_findings = _adapted(check.permission_findings, _dicts)
 print_report = _adapted(build.print_report, report=_report)
 other_file_leaks = _adapted(scan_other_files.other_file_leaks, _dicts)
-run_build = _adapted(build_county.run_build, BuildReportOfDicts.of)
+run_build = _adapted(partial(build_county.run_build, audit_step=AUDIT_STEP), BuildReportOfDicts.of)
 check_county = _adapted(county_check.check_county, _check_result)
 correction_facts = _adapted(correction_flags.correction_facts, _plain)
 correction_news = _adapted(correction_feeds.correction_news, _plain)

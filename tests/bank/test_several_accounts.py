@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.audit.bank.lines import Override
 from generator._internal.audit.bank.reconcile import reconciliations
 from generator._internal.audit.bank.sheets import sheets_of, sheets_text
 from generator._internal.audit.flags.evidence.bank_statements import (
@@ -12,6 +11,7 @@ from generator._internal.audit.flags.evidence.bank_statements import (
     OnlyAtBank,
     OnlyInLedger,
 )
+from generator._internal.checks.bank_marks.lines import Override
 from generator._internal.model.flag import Flag
 from tests.support.bank import export, export_rows
 from tests.support.flags.bank_village import OPENING, Village

@@ -11,8 +11,6 @@ import openpyxl
 import pytest
 import xlwt
 
-from generator._internal.audit.bank.lines import BankError, Override
-from generator._internal.audit.bank.marks import reconciled_pages
 from generator._internal.audit.bank.reconcile import reconciliations
 from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator._internal.audit.flags.evidence.bank_statements import (
@@ -21,6 +19,8 @@ from generator._internal.audit.flags.evidence.bank_statements import (
     OnlyInLedger,
 )
 from generator._internal.audit.flags.find_flags import village_flags
+from generator._internal.checks.bank_marks.lines import BankError, Override
+from generator._internal.checks.bank_marks.standing_marks import reconciled_pages
 from generator._internal.checks.books.named_party import is_other_seller
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import Flag

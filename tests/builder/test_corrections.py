@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from tests.support.build.furnished import furnished
@@ -29,7 +30,9 @@ def records(tmp_path: Path) -> Records:
 
 
 def build(records: Records) -> BuildReport:
-    return run_build(records.root, BuildPaths.below(records.root), as_of=AS_OF, workers=1)
+    return run_build(
+        records.root, BuildPaths.below(records.root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1
+    )
 
 
 def page(records: Records, pattern: str) -> str:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.model.manifest import read_manifest
@@ -23,7 +24,7 @@ PERSONS = ("田某甲", "冉某乙", "向某丙")
 
 
 def built(root: Path) -> BuildReport:
-    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert report.failures == []
     return report
 

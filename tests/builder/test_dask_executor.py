@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.digests import config_digest
@@ -28,7 +29,14 @@ from tests.support.sample import AS_OF, copy_sample
 def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:
     progress = options.pop("progress", lambda done, total, name: None)
     executor = DaskExecutor(cluster.address, portion=1, **options)
-    return run_build(county, BuildPaths.below(county), as_of=AS_OF, executor=executor, progress=progress)
+    return run_build(
+        county,
+        BuildPaths.below(county),
+        as_of=AS_OF,
+        audit_step=AUDIT_STEP,
+        executor=executor,
+        progress=progress,
+    )
 
 
 def tree_of(folder: Path) -> dict[str, bytes]:
@@ -88,7 +96,7 @@ def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, 
     there = tmp_path / "far" / "there"
     git(tmp_path, "clone", "--quiet", str(tmp_path / "county.git"), str(there))
     shutil.copytree(here / "content_private", there / "content_private")
-    run_build(here, BuildPaths.below(here), as_of=AS_OF)
+    run_build(here, BuildPaths.below(here), as_of=AS_OF, audit_step=AUDIT_STEP)
     cluster.add_worker()
 
     report = built(there, cluster, remote=str(tmp_path / "county.git"))
@@ -146,7 +154,7 @@ def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
         executor = DaskExecutor(address, arrival=1)
 
         with pytest.raises(SetupError, match=f"连不上调度器 {address}"):
-            run_build(county, BuildPaths.below(county), as_of=AS_OF, executor=executor)
+            run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, executor=executor)
 
 
 def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster: Cluster):
@@ -164,7 +172,9 @@ def test_a_machine_that_would_build_something_else_is_refused(
 ):
     county = copy_sample(tmp_path / "county", *LIGHT)
     paths = BuildPaths.below(county)
-    context = BuildContext(load_config(county), config_digest(county), AS_OF, paths.site, paths.states)
+    context = BuildContext(
+        load_config(county), config_digest(county), AS_OF, paths.site, paths.states, audit_step=AUDIT_STEP
+    )
     worker_config = replace(brief_of(context), **change)
 
     with pytest.raises(SetupError, match=said):

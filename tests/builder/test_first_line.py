@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.build.furnished import WRITTEN, pages
@@ -32,11 +33,11 @@ def county(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> ShownCou
 def rendered(county: ShownCounty, *, is_whole: bool = False) -> int:
     """Build, and return how many sites were rendered; the pages must be those of a fresh build."""
     root, day = county.root, date(2026, 9, 25)
-    count = run_build(root, BuildPaths.below(root), as_of=day, is_whole=is_whole).built
+    count = run_build(root, BuildPaths.below(root), as_of=day, audit_step=AUDIT_STEP, is_whole=is_whole).built
     built = pages(root)
     for name in WRITTEN:
         shutil.rmtree(root / name)
-    run_build(root, BuildPaths.below(root), as_of=day)
+    run_build(root, BuildPaths.below(root), as_of=day, audit_step=AUDIT_STEP)
     assert built == pages(root)
     return count
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.workers.executors import ProcessPool
 from generator._internal.system import file_stats
@@ -153,7 +154,14 @@ def test_a_change_under_a_running_build_does_not_stick_once_it_is_undone(records
 
     root, head = records.root, records.git("rev-parse", "HEAD")
     before, ledger = pages(root), (root / LEDGER).read_bytes()
-    run_build(root, BuildPaths.below(root), as_of=AS_OF, executor=Interfering(), is_whole=True)
+    run_build(
+        root,
+        BuildPaths.below(root),
+        as_of=AS_OF,
+        audit_step=AUDIT_STEP,
+        executor=Interfering(),
+        is_whole=True,
+    )
     assert pages(root) != before
     records.write(LEDGER, ledger)
     if "amend" in during:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.records.find_files import list_files
 from generator._internal.system import file_stats
@@ -138,7 +139,10 @@ def test_a_page_that_is_gone_is_made_again_by_a_whole_build(small):
     next((small / "site").glob("*/finance/*/index.html")).unlink()
 
     assert build(small).built == 0
-    assert run_build(small, BuildPaths.below(small), as_of=AS_OF, is_whole=True).built == 1
+    assert (
+        run_build(small, BuildPaths.below(small), as_of=AS_OF, audit_step=AUDIT_STEP, is_whole=True).built
+        == 1
+    )
     assert everything(small) == before
 
 

@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder import build_county
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.built_sites import BuiltSite
@@ -79,7 +80,7 @@ def kept_by_build(root: Path) -> int:
     shutil.rmtree(root / "build" / "state", ignore_errors=True)
     weighing = Weighing()
     with pytest.raises(_Measured):
-        run_build(root, BuildPaths.below(root), as_of=AS_OF, executor=weighing)
+        run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, executor=weighing)
     return weighing.kept
 
 
@@ -166,5 +167,10 @@ def test_processes_that_are_begun_afresh_do_what_one_process_does(
     shutil.rmtree(copied / "build")
 
     assert together == alone
-    assert run_build(copied, BuildPaths.below(copied), as_of=counties.AS_OF, workers=2).failures == []
+    assert (
+        run_build(
+            copied, BuildPaths.below(copied), as_of=counties.AS_OF, audit_step=AUDIT_STEP, workers=2
+        ).failures
+        == []
+    )
     assert furnished.pages(copied) == before

@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.counties import AS_OF, ROOT, changed
@@ -181,7 +182,7 @@ def test_a_build_for_an_earlier_day_says_what_a_clean_build_of_that_day_says(cop
     day = AS_OF - timedelta(days=40)
     fresh = furnished(tmp_path / "fresh")
     for root in (copied, fresh):
-        run_build(root, BuildPaths.below(root), as_of=day, workers=1)
+        run_build(root, BuildPaths.below(root), as_of=day, audit_step=AUDIT_STEP, workers=1)
 
     assert pages(copied) == pages(fresh)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.pages.answers import PROJECTS
 from tests.support.pages.drawing import LEDGER, SmallCounty
@@ -24,7 +25,9 @@ def test_a_citing_row_s_day_and_a_coming_deadline_each_turn_the_page(tmp_path: P
     )
 
     def pages(day: int) -> list[bytes]:
-        report = run_build(tmp_path, BuildPaths.below(tmp_path), as_of=date(2026, 10, day), workers=1)
+        report = run_build(
+            tmp_path, BuildPaths.below(tmp_path), as_of=date(2026, 10, day), audit_step=AUDIT_STEP, workers=1
+        )
         assert report.failures == []
         return [
             (tmp_path / f"site/liuhe/{url}index.html").read_bytes() for url in ("projects/no-2026-01/", "")

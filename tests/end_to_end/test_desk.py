@@ -12,6 +12,7 @@ from random import Random
 import pytest
 from playwright.sync_api import Browser
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.formats.ocr.reader import VARIABLE, read_picture
 from tests.support.browser.browsing import DESK, PHONE
@@ -148,7 +149,7 @@ def test_from_an_untouched_sheet_to_the_public_page(
     assert watched.complaints == []
     assert git(county, "status", "--porcelain") == ""
     assert "修水渠" in (county / TARGET).read_text(encoding="utf-8")
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     built = (county / "site/qingshi/finance/2026-10/index.html").read_text(encoding="utf-8")
     assert "614,703.18" in built
     assert "水渠发票" in built

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.git.hooks.install_hooks import install_hooks
@@ -20,7 +21,7 @@ from tests.support.sample import ROOT, tree
 
 def build(root: Path) -> BuildReport:
     """Build the small county."""
-    return run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    return run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
 
 
 @pytest.fixture(scope="module")

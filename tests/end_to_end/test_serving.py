@@ -16,6 +16,7 @@ import pytest
 from click.testing import CliRunner
 from playwright.sync_api import Browser
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.site.mkdocs.site_menu import PASSING_ROBOTS
@@ -63,7 +64,7 @@ def work(tmp_path_factory: pytest.TempPathFactory) -> Path:
     register.write_text(
         "\n".join([head, shown.replace("2026-01-25", "2026-03-20"), *others, ""]), encoding="utf-8"
     )
-    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert report.failures == []
     site = root / "site"
     (site / "paper.pdf").write_bytes(PDF)

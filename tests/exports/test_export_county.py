@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.audit.query_lines import QUERY_LINES
 from generator._internal.exports.export_county import FORMATS, ExportResult, export_county
 from generator._internal.exports.sqlite_export import NAME
 from generator._internal.model.finding import SetupError
@@ -25,7 +26,7 @@ NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
 def exported(target: Path, form: str, root: Path = ROOT) -> ExportResult:
-    return export_county(root, target, form, as_of=AS_OF)
+    return export_county(root, target, form, as_of=AS_OF, query_lines=QUERY_LINES)
 
 
 @pytest.fixture(scope="module")

@@ -23,8 +23,8 @@ from generator._internal.formats.cells.grid import (
 from generator._internal.formats.cells.number_format import plain_places, shown_in, shows_red
 from generator._internal.formats.sheets.xlsx_package import packed
 from generator._internal.importer.documents.reading.text_source import SourceError, grid_blocks, read_source
-from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.workbooks.open_file import open_workbook
 
 ZIP = b"PK\x03\x04"
 _NUMBERS = (0.0, 234.5, -0.0005, 999999999999999.0, 5e-324)

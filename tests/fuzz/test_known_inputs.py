@@ -11,7 +11,7 @@ import pytest
 from generator._internal.formats.cells.grid import Merge
 from generator._internal.formats.cells.number_format import shown_in, shown_number
 from generator._internal.importer.documents.reading.text_source import read_source
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.fuzz.seeds import seeds_of
 from tests.fuzz.targets import TARGETS, archive_of, members_of
 from tests.support.importer.making import xlsx, zipped

@@ -7,7 +7,7 @@ import zipfile
 
 import pytest
 
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.support.importer.cases import PLAIN
 from tests.support.importer.making import repacked, xlsx
 from tests.support.importer.odd_files import (

@@ -13,7 +13,7 @@ import xlwt
 from generator._internal.formats.cells.grid import BLANK, Grid, Workbook, number_cell, parse_cell_name
 from generator._internal.formats.sheets.xls_file import formula_texts
 from generator._internal.importer.read.cell_edits import with_edits
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.support.importer.making import xls
 
 

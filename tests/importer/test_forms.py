@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 import pytest
 
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
 from tests.support.importer.reading import read
 

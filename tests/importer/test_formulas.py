@@ -12,8 +12,8 @@ import xlwt
 from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
 from generator._internal.formats.cells.grid import text_cell
 from generator._internal.formats.sheets.shared_formulas import SheetFormulas, in_a1_notation
-from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.model.item import Field
+from generator._internal.workbooks.open_file import open_workbook
 
 MONEY = Field("金额", "number", {}, unit="元", step=Decimal("0.01"))
 

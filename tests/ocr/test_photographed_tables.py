@@ -15,7 +15,7 @@ from PIL import Image, ImageFilter
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import Clerk, git_county, work_of
 from tests.support.ocr.photographs import (

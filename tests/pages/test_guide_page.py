@@ -6,11 +6,11 @@ import pytest
 
 from generator._internal.checks.registry import CHECKS
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.excel_output.example_rows import example_rows
 from generator._internal.site.portal.dictionary_pages import KIND_TITLES
 from generator._internal.site.portal.guide_page import guide_page, mistake_lines
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
+from generator._internal.workbooks.example_rows import example_rows
 from tests.support.pages.drawing import page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT

@@ -12,7 +12,7 @@ import pytest
 from generator._internal.config.translations import load_language
 from generator._internal.messages import use_language
 from generator._internal.model.period import Period
-from generator._internal.server.web_server import temporary_pages_pattern
+from generator._internal.publish.serving_rules import temporary_pages_pattern
 from generator._internal.site.parts.number_text import day, in_unit, month_day, rounded_amount
 from tests.support.sample import ROOT
 

@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.auditor.verify import verify
 from generator._internal.commands.server.publish import publish
@@ -260,7 +261,7 @@ def test_pages_are_given_packed_to_whoever_asks(release: Path, store: Store):
 def test_a_county_in_a_bucket_is_verified_at_its_address(tmp_path: Path, store: Store):
     county = lean_sample(tmp_path / "county", "finance", "subsidy")
     target = tmp_path / "www"
-    run_build(county, BuildPaths.below(county), as_of=AS_OF)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP)
     readable = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "*"}
     policy = json.dumps({"Version": "2012-10-17", "Statement": [readable]})
     store.client.put_bucket_policy(Bucket=store.name, Policy=policy)

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator.cli import verbs
@@ -96,7 +97,10 @@ def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
     records = Records(root)
     records.write(".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
     records.commit("2026-01-12", "公示")
-    assert run_build(root, BuildPaths.below(root), as_of=ON_DISPLAY, workers=1).failures == []
+    assert (
+        run_build(root, BuildPaths.below(root), as_of=ON_DISPLAY, audit_step=AUDIT_STEP, workers=1).failures
+        == []
+    )
     return root
 
 

@@ -13,11 +13,12 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.git.queries import stored_setting
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.mirrors.known_mirrors import note_target
 from generator._internal.server.backups.backup_health import backup_reading
 from generator._internal.server.backups.make_backup import make_backup, open_backups
-from generator._internal.server.server_state import read_state, stored_setting
+from generator._internal.server.server_state import read_state
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import BackedUp, server_with_lists
 from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST

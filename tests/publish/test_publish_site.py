@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.git.purge.purge_record import PurgeRecord, write_record
 from generator._internal.git.ssh_signatures import Signer
@@ -59,7 +60,7 @@ def record(root: Path) -> Path:
 
 
 def built(root: Path) -> None:
-    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert report.failures == []
 
 

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.workers.dask_executor import DaskExecutor
@@ -22,7 +23,7 @@ from generator._internal.publish.mirrors.sync_bucket import INDEX
 from generator._internal.publish.mirrors.upload_staging import StagingUploader
 from generator._internal.publish.releases.precompress import without_copies
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.server.web_server import temporary_lists, temporary_pages_pattern
+from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
 from tests.support.clusters import Cluster
 from tests.support.publish.buckets import Store
 from tests.support.sample import AS_OF, lean_sample
@@ -43,7 +44,9 @@ def staging(county: Path, store: Store, below: str) -> StagingUploader:
 
 def built(county: Path, cluster: Cluster, deliver: StagingUploader, **options: Any) -> BuildReport:
     executor = DaskExecutor(cluster.address, portion=1, deliver=deliver)
-    return run_build(county, BuildPaths.below(county), as_of=AS_OF, executor=executor, **options)
+    return run_build(
+        county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, executor=executor, **options
+    )
 
 
 def published(county: Path, store: Store, below: str) -> str:
@@ -68,7 +71,7 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
     tmp_path: Path, cluster: Cluster, store: Store
 ):
     here, there = county_at(tmp_path / "here"), county_at(tmp_path / "there")
-    run_build(here, BuildPaths.below(here), as_of=AS_OF)
+    run_build(here, BuildPaths.below(here), as_of=AS_OF, audit_step=AUDIT_STEP)
     published(here, store, "here")
     workers = [cluster.add_worker("--no-nanny") for _ in range(3)]
 
@@ -95,7 +98,7 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
 def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, cluster: Cluster, store: Store):
     county = county_at(tmp_path / "county", "qingxi/qingshi")
     cluster.add_worker()
-    run_build(county, BuildPaths.below(county), as_of=AS_OF)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP)
     published(county, store, "xian")
     ledger = county / "content/qingxi/qingshi/finance/2026-09.csv"
     text = ledger.read_text(encoding="utf-8")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._internal.importer.write.stray_rows import without_stray_rows
+from generator._internal.scaffold.stray_rows import without_stray_rows
 from tests.support.counties import county_at, verdict_on, written
 
 PAY = """\

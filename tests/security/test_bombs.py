@@ -13,7 +13,7 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.office.xml_parts import read_xml
 from generator._internal.formats.office.zip_reader import UnpackError
 from generator._internal.formats.text_piece import DAMAGED
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.workbooks.open_file import open_workbook
 from tests.support.importer.making import xlsx
 
 SHEET, STRINGS, BOOK = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml", "xl/workbook.xml"

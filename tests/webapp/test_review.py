@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Page, hand_in, ledger, waiting, work_of
@@ -52,7 +53,7 @@ def test_the_supervisor_signs_the_very_totals_of_the_built_page_also_after_a_cor
         address = waiting(supervisor)
         page = supervisor.get(address)
         assert supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).status == 302
-        run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+        run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
 
         built = (county / "site/qingshi/finance/2026-10/index.html").read_text("utf-8")
         signed = figures(page.html, r'<dl class="rv-totals">.*?</dl>')

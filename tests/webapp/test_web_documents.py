@@ -10,6 +10,7 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.views.document_view import document_view
@@ -47,7 +48,7 @@ def test_a_notice_goes_from_the_form_to_the_public_page(clerk: Clerk, county: Pa
         '标题: 冬季用火安全提醒\n日期: "2026-11-20"\n发布: 村民委员会\n'
         "正文: |-\n  天干物燥，注意用火。\n\n  出门前关好电器。\n"
     )
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert "天干物燥" in (county / "site/qingshi/notice/2026-11-20/index.html").read_text(encoding="utf-8")
 
 

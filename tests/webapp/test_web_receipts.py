@@ -13,6 +13,7 @@ from PIL import Image
 from pypdf import PdfReader, PdfWriter
 from pypdf.annotations import Rectangle
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.desk.web.review.clerk_reminders import reminder_notes
 from generator._internal.importer.receipts.attach_receipts import (
@@ -130,7 +131,7 @@ def test_from_the_photograph_to_the_public_page(clerk: Clerk, county: Path):
     assert "审核通过，已写进公开的记录" in signed_off(clerk).text
 
     assert row_in(county, TARGET, "003").endswith(f"水渠发票 sha256:{digest}")
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     built = (county / "site" / PAGE / "index.html").read_text(encoding="utf-8")
     assert "水渠发票" in built
     assert (county / "site/qingshi/receipts" / digest[:2] / f"{digest}.jpg").is_file()

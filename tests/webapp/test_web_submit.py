@@ -6,6 +6,7 @@ import re
 from io import BytesIO
 from pathlib import Path
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.desk.submissions.submission_service import SubmissionStatus
 from tests.support.desk.clerks import (
@@ -52,7 +53,7 @@ def test_from_the_sheet_to_the_public_page(clerk: Clerk, county: Path):
     landed = clerk.follow(reviewed(clerk, address))
 
     assert "审核通过，已写进公开的记录" in landed.text
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     built = plain((county / "site" / PAGE / "index.html").read_text(encoding="utf-8"))
     assert "614,703.18" in built
     assert "村务监督委员会" in built
@@ -75,7 +76,7 @@ def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(c
     hand_in(clerk, clerk.get(work_of(page)), **DISPLAY)
     enrolled(clerk)
     reviewed(clerk, waiting(clerk))
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, workers=1)
+    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
 
     for address, html in seen.items():
         built = (county / "site" / address / "index.html").read_text(encoding="utf-8")

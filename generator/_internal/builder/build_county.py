@@ -7,9 +7,10 @@ from contextlib import ExitStack
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
+from typing import Protocol
 
 from generator._internal import PACKAGE_FOLDER
-from generator._internal.audit.builder.build_worklist import write_worklist
+from generator._internal.builder.audit_step import AuditStep
 from generator._internal.builder.build_lock import LOCK_TIMEOUT, build_lock
 from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.builder.build_report import BuildReport
@@ -30,7 +31,8 @@ from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.builder.scan_other_files import has_stray_folders, other_file_leaks
 from generator._internal.builder.village_output import manifest_at, village_files
 from generator._internal.builder.workers.executors import BuildExecutor, ProcessPool
-from generator._internal.builder.write_output import require_own_output, write_files
+from generator._internal.builder.write_output import WriteResult, require_own_output, write_files
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import engine_of, engine_version, is_older
 from generator._internal.config.settings import Settings, lists_folder
 from generator._internal.git.repository_health import require_git
@@ -38,6 +40,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.privacy.scan.private_folders import require_private_root, require_receipt_store
+from generator._internal.records.find_files import County
 from generator._internal.reports.finding_json import masked
 from generator._internal.site.templating.template_cache_guard import discard_foreign_cache
 from generator._internal.system.cache_database import (
@@ -54,11 +57,21 @@ from generator._internal.system.verbose import log_step
 __all__ = ["BuildPaths", "run_build"]
 
 
+class AuditWithWorklist(AuditStep, Protocol):
+    """An audit step that also writes the pages of the flags which it found."""
+
+    def write_worklist(
+        self, config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, lists_head: str
+    ) -> tuple[str, WriteResult]:
+        """Return the worklist's first page, and write all its others."""
+
+
 def run_build(
     root: Path,
     paths: BuildPaths,
     *,
     as_of: date | Callable[[Settings], date],
+    audit_step: AuditWithWorklist,
     executor: BuildExecutor | None = None,
     workers: int = 1,
     is_whole: bool = False,
@@ -81,7 +94,7 @@ def run_build(
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
         with open_database(paths.cache) as cache, ExitStack() as stack:
             log_step(_("读设置和各村的名称"))
-            build = _Build(root, paths, as_of, notify, cache, stack, today)
+            build = _Build(root, paths, as_of, notify, cache, stack, today, audit_step)
             if not build.finds_leaks_beside_villages():
                 log_step(_("看哪些村有变化"))
                 jobs = build.find_jobs(is_whole=is_whole)
@@ -127,9 +140,10 @@ class _Build:
         cache: CacheDatabase,
         stack: ExitStack,
         today: date | None,
+        audit_step: AuditWithWorklist,
     ) -> None:
         """Load the county's configuration and list its villages, while git compares the records."""
-        self._paths, self._cache = paths, cache
+        self._paths, self._cache, self._audit_step = paths, cache, audit_step
         before = racy_threshold()
         self._loaded = _checked_config(root, cache, before, notify)
         self._config = config = self._loaded.config
@@ -142,7 +156,13 @@ class _Build:
         self._sites = BuiltSites(cache)
         day = as_of if isinstance(as_of, date) else as_of(config.settings)
         self._context = BuildContext(
-            config, self._loaded.digest, day, paths.site, paths.states, self._county.townships
+            config,
+            self._loaded.digest,
+            day,
+            paths.site,
+            paths.states,
+            self._county.townships,
+            audit_step=audit_step,
         )
         if today != day and not config.settings.is_demo:
             self._context = replace(self._context, today=today)
@@ -240,11 +260,14 @@ class _Build:
             head=state.head if state else "",
             is_shallow=bool(state and state.is_shallow),
             unbuilt=tuple(sorted(self.report.unbuilt)),
+            audit_step=self._audit_step,
         )
         villages = list(self._portal_villages())
         lists = self._roots[-1].state
         lists_head = lists.head if lists and lists.head != context.head else ""
-        front, flags = write_worklist(self._config, self._county, context, self._flags, lists_head)
+        front, flags = self._audit_step.write_worklist(
+            self._config, self._county, context, self._flags, lists_head
+        )
         written = write_portal(self._config, self._county, villages, context, self._sites, self._cache, front)
         self.report.changed += written.changed + flags.changed
         self.report.removed += written.removed + flags.removed

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 
+from generator._internal.builder.audit_step import AuditStep
 from generator._internal.builder.built_sites import NEVER_BUILT, BuiltSite
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.history_cache import PackedHistory
@@ -31,6 +32,7 @@ class BuildContext:
     townships: tuple[Township, ...] = ()
     writer: str = ""
     today: date | None = None
+    audit_step: AuditStep = field(kw_only=True)
 
     @property
     def inputs_digest(self) -> str:

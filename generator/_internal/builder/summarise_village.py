@@ -6,7 +6,6 @@ import hashlib
 import json
 from collections.abc import Sequence
 
-from generator._internal.audit.site.correction_flags import correction_facts
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.model.site import Site
@@ -23,7 +22,6 @@ def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
     """Return what the portal and the audit site show of the village whose site is ``site``."""
     return obligation_details(village_data.checked_village, len(village_data.corrections.entries))._replace(
         titles=titles_digest(site),
-        flagged=correction_facts(village_data, is_complete=True),
         news=correction_news(village_data),
         per_household=household_facts(village_data),
         books=newest_books(village_data),

@@ -9,8 +9,6 @@ from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain
 
-from generator._internal.audit.flags.read_flags import corrected_books
-from generator._internal.audit.site.worklist import examine
 from generator._internal.builder.built_sites import BuiltSite
 from generator._internal.builder.county_appearance import read_county_appearance
 from generator._internal.builder.digests import VillageDigest, village_digest
@@ -50,7 +48,7 @@ from generator._internal.records.find_files import VillageFiles, list_files
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import store_of
 from generator._internal.reports.finding_json import masked
-from generator._internal.reports.village_summaries import pack_summary
+from generator._internal.reports.village_summaries import SummaryDetails, pack_summary
 from generator._internal.site.downloads.data_zip import NAME as ZIP
 from generator._internal.site.guides.guides_in_force import next_change_of_guides
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
@@ -122,7 +120,9 @@ class VillageBuilder:
         if page_leaks := self._gate.leaks_of_files(village, chain(scanned, self._receipts_to_scan(receipts))):
             return self._withhold(village, page_leaks, on_disk)
         manifest = _manifest(files, receipts)
-        site = _built_site(village_data, sites[0][1], digest, timeline, manifest.root, len(leaks))
+        flagged = context.audit_step.corrections(village_data)
+        details = summary_details(village_data, sites[0][1])._replace(flagged=flagged)
+        site = _built_site(village_data, details, digest, timeline, manifest.root, len(leaks))
         files.append(File(manifest_path(slug), manifest.content(site.root)))
         written = write_files(context.output, chain(files, self._receipts(receipts)), on_disk, context.writer)
         pages = sum(len(edition.pages) for _language, edition in sites)
@@ -130,7 +130,7 @@ class VillageBuilder:
         return BuildResult(slug, pages, written.changed, written.removed, site=site, flags=flags)
 
     def _flags(self, checked: tuple[CheckedVillage, CorrectionHistory], timeline: Timeline) -> bytes:
-        return pack_flags(examine(corrected_books(*checked, timeline, self._context.config)))
+        return pack_flags(self._context.audit_step.flags(checked, timeline, self._context.config))
 
     def _flags_alone(self, village: Village, listing: VillageFiles, timeline: Timeline) -> bytes:
         """Return the flags of a village whose pages stay: they change with the day and with private files."""
@@ -194,7 +194,7 @@ def _is_made_from(site: BuiltSite, digest: VillageDigest, timeline: Timeline) ->
 
 def _built_site(
     village_data: VillageData,
-    site: Site,
+    details: SummaryDetails,
     digest: VillageDigest,
     timeline: Timeline,
     root_hash: str,
@@ -206,9 +206,7 @@ def _built_site(
         source_digest=_source_digest(digest, timeline),
         as_of=village_data.checked_village.as_of,
         valid_until=_valid_until(village_data),
-        summary=pack_summary(
-            village_data.village, summary_details(village_data, site), village_data.checked_village.as_of
-        ),
+        summary=pack_summary(village_data.village, details, village_data.checked_village.as_of),
         errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
         reminders=[masked(finding) for finding in findings if finding.code == "display-endless"],

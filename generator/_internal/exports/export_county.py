@@ -7,11 +7,10 @@ import shutil
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from typing import Protocol
 
-from generator._internal.audit.flags.payments.round_sums import RoundSum
-from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -76,6 +75,14 @@ _QUERIES = Path(__file__).with_name("queries")
 _QUERIED_ITEMS = ("finance", "projects", "courtyard_project", "purchase")
 
 
+@dataclass(frozen=True, slots=True)
+class QueryLines:
+    """The amounts in the auditors' queries; a county's own ``large_expense`` comes first."""
+
+    large_expense: Decimal
+    round_sum: Decimal
+
+
 @dataclass(slots=True)
 class ExportResult:
     """The counts of an export; ``withheld`` names the villages left out because of a leak.
@@ -96,10 +103,12 @@ def export_county(
     *,
     as_of: date,
     progress: Callable[[int, int], None] = lambda done, total: None,
+    query_lines: QueryLines | None = None,
 ) -> ExportResult:
     """Write all that a county discloses into the new folder ``target``, in one of FORMATS or BOTH.
 
     One village is in memory at a time. Raises SetupError; then ``target`` is left as it was.
+    With ``query_lines`` the auditors' queries are written beside a SQLite database.
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         raise SetupError(_("{folder} 不是空文件夹").format(folder=target))
@@ -110,8 +119,8 @@ def export_county(
     temp_folder.mkdir(parents=True)
     try:
         open_tables = _OpenTables(_writer(form, temp_folder, config), config)
-        if form == "sqlite":
-            _add_queries(temp_folder, open_tables, config)
+        if form == "sqlite" and query_lines:
+            _add_queries(temp_folder, open_tables, config, query_lines)
         done = _export_villages(config, open_tables, as_of, progress)
         if target.exists():
             target.rmdir()
@@ -121,12 +130,12 @@ def export_county(
     return done
 
 
-def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig) -> None:
+def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, lines: QueryLines) -> None:
     """Write the auditors' queries with their red flags' lines, and create every table that they use."""
-    line = config.settings.thresholds.get("large_expense", SplitSpending.lower_line)
+    line = config.settings.thresholds.get("large_expense", lines.large_expense)
     for query in sorted(_QUERIES.glob("*.sql")):
         text = query.read_text(encoding="utf-8").replace("@line@", str(int(line * 100)))
-        text = text.replace("@least@", str(int(RoundSum.least * 100)))
+        text = text.replace("@least@", str(int(lines.round_sum * 100)))
         (folder / query.name).write_bytes(text.encode())
     for name in _QUERIED_ITEMS:
         open_tables.begin_item(name)

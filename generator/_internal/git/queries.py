@@ -291,3 +291,10 @@ def _added_blobs(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob
 def reaches(repo_root: Path, tip: str, commit: str) -> bool:
     """Return whether ``commit`` is in the history of ``tip``."""
     return git_output(repo_root, "merge-base", "--is-ancestor", commit, tip) is not None
+
+
+def stored_setting(repository: Path, name: str) -> str:
+    """Return the setting cunwu.``name`` of the bare repository, or ""."""
+    # By its file, since git does not open another user's repository for root.
+    file = repository.absolute() / "config"
+    return git_output(Path(file.anchor), "config", "--file", str(file), f"cunwu.{name}") or ""

@@ -19,38 +19,21 @@ from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.person_names import is_person_heading
+from generator._internal.workbooks.cell_finding import CellFinding
+
+__all__ = [
+    "HIDDEN",
+    "TO_CORRECT",
+    "CellFinding",
+    "FindingFactory",
+    "SkippedCells",
+    "SkippedKind",
+    "answer_address",
+]
 
 HIDDEN = N_("（内容不显示）")
 # The first sheet of an annotated copy. Clerks import the copy again, and this sheet is no table.
 TO_CORRECT = N_("要改的地方")
-_BY_RULE = frozenset(
-    f"sheet-{code}"
-    for code in (
-        *("amount-reckoned", "balance-reckoned", "bank-sides", "by-dates", "categories", "categories-blank"),
-        *("category-unsure", "column-filled", "group-continued", "heading-likely", "joined", "newest-first"),
-        *("numbered", "numbers-open", "opening", "red-negative", "renumbered", "unit-applied"),
-        *("minus-dropped", "subject-sides", "transfer-paired"),
-    )
-)
-
-
-@dataclass(frozen=True, slots=True)
-class CellFinding:
-    """A finding, and where in the clerk's workbook: ``cell`` is C14, 14 (a row), C (a column) or "".
-
-    ``file`` is set only where one table comes from several files. A routine finding asks for nothing.
-    """
-
-    finding: Finding
-    sheet: str = ""
-    cell: str = ""
-    file: str = ""
-    is_routine: bool = False
-
-    @property
-    def is_read_back(self) -> bool:
-        """Return whether this only reports an automatic step, and so is information, not a warning."""
-        return self.is_routine or self.finding.code in _BY_RULE
 
 
 class SkippedKind(StrEnum):

@@ -27,7 +27,6 @@ from generator._internal.importer.prove.prove_table import prove_table
 from generator._internal.importer.prove.verdict import GivenFigure, TableVerdict
 from generator._internal.importer.read.balance_formulas import with_balance_formulas
 from generator._internal.importer.read.cell_edits import with_edits
-from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.importer.receipts.keep_receipts import unmoved_receipt_findings, with_kept_receipts
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
@@ -69,6 +68,7 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.find_files import LEDGER, County, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.table_reader import TableReader
+from generator._internal.workbooks.open_file import open_workbook
 
 
 @dataclass(frozen=True, slots=True)

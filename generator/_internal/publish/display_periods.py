@@ -22,8 +22,8 @@ from generator._internal.model.site import TOTALS_HEADER, file_name
 from generator._internal.model.village import Village
 from generator._internal.publish.private_pages import is_list_file
 from generator._internal.publish.releases.village_trees import DisplayedList, VillageTree
+from generator._internal.publish.serving_rules import LIST_ROBOTS
 from generator._internal.records.find_files import County, list_files, walk_county
-from generator._internal.server.web_server import LIST_ROBOTS
 
 # Most rollbacks read no table, so the table readers are imported where they are used.
 if TYPE_CHECKING:

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.model.site import ANSWERS, file_name
 from generator._internal.publish.releases.precompress import original_of
 from generator._internal.publish.releases.release_folders import files_below
-from generator._internal.server.web_server import LIST_ROBOTS, temporary_pages_pattern
+from generator._internal.publish.serving_rules import LIST_ROBOTS, temporary_pages_pattern
 
 Read = Callable[[str], bytes]
 _PACKAGE, _HOME = "datapackage.json", "index.html"

@@ -17,7 +17,6 @@ from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_of
-from generator._internal.importer.write.stray_rows import without_stray_rows
 from generator._internal.messages import use_language
 from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
@@ -30,6 +29,7 @@ from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import VillageFiles, list_files, walk_county
 from generator._internal.reports.county_check import CheckJob, CheckWorker
+from generator._internal.scaffold.stray_rows import without_stray_rows
 from generator._internal.scaffold.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
 from generator._internal.system.parallel_map import parallel_map
 

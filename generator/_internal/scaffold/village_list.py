@@ -10,11 +10,11 @@ from pathlib import Path
 
 from generator._internal.config.county_config import printable
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, column_name
-from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
 from generator._internal.records.source_file import read_bytes
 from generator._internal.scaffold.init_answers import AnswerError
+from generator._internal.workbooks.open_file import open_workbook
 
 CODE = re.compile(r"[0-9]{12}")
 VILLAGE_NAME = re.compile(r".+(村|社区|嘎查|委会|委员会|[村居]委)")

@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from generator._internal.git.queries import stored_setting
 from generator._internal.programs.desk_gate import COMMAND
 from generator._internal.server.nightly_job import PATH, job_name, unit_word
-from generator._internal.server.server_state import lists_beside, server_key, stored_setting
+from generator._internal.server.server_state import lists_beside, server_key
 from generator._internal.system.text_templates import render_template
 
 DESK_PORT = 8765

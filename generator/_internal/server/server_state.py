@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
-from generator._internal.git.run_git import git_output
+from generator._internal.git.queries import stored_setting
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.server_user import owner_of
@@ -45,13 +45,6 @@ def lists_beside(repository: Path) -> Path:
 def server_key(repository: Path) -> Path:
     """Return where the server at ``repository`` keeps the key that it made for the log."""
     return repository.with_name(f"{repository.name.removesuffix('.git')}-keys") / "log"
-
-
-def stored_setting(repository: Path, name: str) -> str:
-    """Return the setting cunwu.``name`` of the bare repository, or ""."""
-    # By its file, since git does not open another user's repository for root.
-    file = repository.absolute() / "config"
-    return git_output(Path(file.anchor), "config", "--file", str(file), f"cunwu.{name}") or ""
 
 
 def read_state(repository: Path) -> ServerState:

@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.site import file_name
 from generator._internal.model.village import Village
 from generator._internal.publish.last_days import DAYS_SUFFIX, EVENING, PATHS
 from generator._internal.publish.releases.release_folders import CURRENT, LAST_DAYS
+from generator._internal.publish.serving_rules import (
+    LIST_ROBOTS,
+    MEDIA_TYPES,
+    NO_STORE,
+    REVALIDATE,
+    TEXT_TYPES,
+    caching_rules,
+    temporary_pages_pattern,
+)
 from generator._internal.system.text_templates import render_template
 
 MADE_BY = N_("由 cunwu server-config 写成。村改名、合并，或公开项目有变动后，重新写一份再重新加载")
@@ -35,48 +43,11 @@ HEADERS: Mapping[str, str] = {
 # A year, for this name alone: the county's other subdomains must not be forced to use HTTPS.
 HSTS = "max-age=31536000"
 
-IMMUTABLE = "public, max-age=31536000, immutable"
-FIVE_MINUTES = "public, max-age=300"
-REVALIDATE = "no-cache"
-NO_STORE = "no-store"
-LIST_ROBOTS = "noindex, noarchive, nosnippet"
-HASHED = r"^/assets/.*\.[0-9a-f]{8}\.[a-z0-9]+$"
-# Search indexes and manifests must be from the same release as the pages and service worker that read them.
-SAME_RELEASE = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
-DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
 # Prefix and suffix around a request's path, which name a folder with a file for each day on which the path
 # may be served. A path without such a folder shows no persons.
 LAST_DAY = (f"/{LAST_DAYS}/{PATHS}", DAYS_SUFFIX)
 # The path after a division code: no character that could end a header or leave the site.
 REST = r"[A-Za-z0-9_./-]*"
-
-MEDIA_TYPES: Mapping[str, tuple[str, ...]] = {
-    "text/html": ("html",),
-    "text/css": ("css",),
-    "text/javascript": ("js",),
-    "text/csv": ("csv",),
-    "text/calendar": ("ics",),
-    "text/plain": ("txt", "md"),
-    "application/json": ("json",),
-    "application/jsonl": ("jsonl",),
-    "application/yaml": ("yaml",),
-    "application/xml": ("xml",),
-    "application/manifest+json": ("webmanifest",),
-    "application/pdf": ("pdf",),
-    "application/zip": ("zip",),
-    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": ("xlsx",),
-    "application/octet-stream": ("sig", "tsr"),
-    "image/svg+xml": ("svg",),
-    "image/png": ("png",),
-    "image/jpeg": ("jpg", "jpeg"),
-    "image/webp": ("webp",),
-}
-# The types that need a charset in their header.
-TEXT_TYPES = tuple(
-    kind
-    for kind in MEDIA_TYPES
-    if kind.startswith("text/") or kind.endswith(("json", "jsonl", "yaml", "xml"))
-)
 
 NGINX_PASSWORDS = "/etc/nginx/cunwu-audit.htpasswd"
 CADDY_PASSWORDS = "/etc/caddy/cunwu-audit.users"
@@ -205,36 +176,6 @@ def _render(template: str, options: ServerOptions, **values: object) -> str:
         rest=REST,
         **values,
     )
-
-
-def caching_rules(list_pattern: str) -> tuple[tuple[str, str], ...]:
-    """Return path patterns with their Cache-Control values; the first match applies.
-
-    ``list_pattern`` matches the pages that must not be cached. Any other path gets ``REVALIDATE``.
-    """
-    return (
-        (list_pattern, NO_STORE),
-        (HASHED, IMMUTABLE),
-        (SAME_RELEASE, REVALIDATE),
-        (DOWNLOADS, FIVE_MINUTES),
-    )
-
-
-def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ()) -> str:
-    """Return the pattern of the pages and data of ``lists``, items that show persons for some days only.
-
-    ``languages`` are the folders of further languages.
-    """
-    if not lists:
-        return r"^/\.$"
-    below = f"(({'|'.join(languages)})/)?" if languages else ""
-    file_names = "|".join(file_name(name, "")[:-1] for name in lists)
-    return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({file_names})-[0-9])"
-
-
-def temporary_lists(config: CountyConfig) -> tuple[str, ...]:
-    """Return the items that show persons for some days only, by name."""
-    return tuple(sorted({item.name for item in config.catalogue.latest() if item.is_private}))
 
 
 def languages_below(config: CountyConfig) -> tuple[str, ...]:

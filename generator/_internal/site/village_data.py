@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from hashlib import sha256
 from typing import Any, TypeVar, TypeVarTuple
 
-from generator._internal.audit.bank.marks import Reconciled, reconciled_pages
+from generator._internal.checks.bank_marks.standing_marks import Reconciled, reconciled_pages
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.obligations import Obligation
 from generator._internal.checks.check_village import CheckedVillage, check_village

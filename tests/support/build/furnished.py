@@ -7,6 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from tests.support.counties import AS_OF, ROOT, county_at, lean
@@ -27,7 +28,7 @@ def furnished(folder: Path) -> Path:
 
 def build(root: Path) -> BuildReport:
     """Build in this process."""
-    return run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    return run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
 
 
 def pages(root: Path) -> dict[str, bytes]:

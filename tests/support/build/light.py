@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from tests.support.sample import AS_OF
@@ -15,4 +16,4 @@ LIGHT = ("_county", "baiyun/_township", "baiyun/shiqiao", "qingxi/_township", "q
 
 
 def build(county: Path, *, workers: int = 1, as_of: date = AS_OF) -> BuildReport:
-    return run_build(county, BuildPaths.below(county), as_of=as_of, workers=workers)
+    return run_build(county, BuildPaths.below(county), as_of=as_of, audit_step=AUDIT_STEP, workers=workers)

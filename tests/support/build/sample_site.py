@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
 from tests.support.sample import AS_OF, copy_sample
@@ -16,7 +17,7 @@ DATA = Path(__file__).parents[2] / "end_to_end" / "data"
 
 def build(root: Path) -> BuildReport:
     """Build the county at ``root`` in this process; every village must succeed."""
-    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, workers=1)
+    report = run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert report.failures == []
     return report
 

@@ -6,8 +6,8 @@ from datetime import date
 
 from generator._internal.audit.bank.bank_change import explain_line
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.lines import Override
-from generator._internal.audit.bank.marks import reconciled_pages
+from generator._internal.checks.bank_marks.lines import Override
+from generator._internal.checks.bank_marks.standing_marks import reconciled_pages
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
 from tests.support.bank import export, export_rows
 from tests.support.flags.books import AS_OF, books_of, ledger

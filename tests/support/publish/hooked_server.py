@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 from unittest.mock import patch
 
-from generator._internal.server.server_state import stored_setting
+from generator._internal.git.queries import stored_setting
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo, allow, left_alone, make_key

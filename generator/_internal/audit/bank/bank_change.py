@@ -15,9 +15,9 @@ from generator._internal.audit.bank.bank_files import (
     explanations_content,
     read_bank_files,
 )
-from generator._internal.audit.bank.lines import BankError
 from generator._internal.audit.bank.marks import marks_content
 from generator._internal.audit.bank.reconcile import Reconciliation, reconcile, reconciliations
+from generator._internal.checks.bank_marks.lines import BankError
 from generator._internal.checks.books.village_books import Books
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.messages import _

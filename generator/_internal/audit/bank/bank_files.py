@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.audit.bank.lines import BankAccount, BankError, Line, Statement, kind_of
+from generator._internal.checks.bank_marks.lines import BankAccount, BankError, Line, Statement, kind_of
 from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.date_parser import read_stored_day
 from generator._internal.formats.csv_text import format_csv, named_cells

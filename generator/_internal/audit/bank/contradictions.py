@@ -7,8 +7,15 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from functools import lru_cache
 
-from generator._internal.audit.bank.lines import TRANSFER, Line, LineKind, days_apart, months_of, says_cash
 from generator._internal.audit.bank.shares import names_of, other_shares, too_few_paid
+from generator._internal.checks.bank_marks.lines import (
+    TRANSFER,
+    Line,
+    LineKind,
+    days_apart,
+    months_of,
+    says_cash,
+)
 from generator._internal.checks.books.named_party import (
     firms_named,
     is_another,

@@ -6,11 +6,11 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 
-from generator._internal.audit.bank.bank_ledger import LedgerMonth
 from generator._internal.audit.bank.contradictions import NEAR_DAYS
-from generator._internal.audit.bank.lines import BankAccount, Line, Statement, total
 from generator._internal.audit.bank.match_lines import Matching
 from generator._internal.audit.bank.pair_lines import grouped, nearest_equal
+from generator._internal.checks.bank_marks.bank_ledger import LedgerMonth
+from generator._internal.checks.bank_marks.lines import BankAccount, Line, Statement, total
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 

@@ -14,8 +14,8 @@ from decimal import Decimal
 from itertools import accumulate, combinations
 
 from generator._internal.audit.bank.contradictions import NEAR_DAYS, contradiction
-from generator._internal.audit.bank.lines import Line, LineKind, days_apart, total
 from generator._internal.audit.bank.pair_lines import Key, grouped
+from generator._internal.checks.bank_marks.lines import Line, LineKind, days_apart, total
 from generator._internal.checks.books.wording import party_of, subject_of
 
 GROUP_DAYS = 5

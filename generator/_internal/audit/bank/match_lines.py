@@ -10,8 +10,8 @@ from itertools import accumulate, chain, combinations
 
 from generator._internal.audit.bank.contradictions import BY_BANK, CHARGES, NEAR_DAYS
 from generator._internal.audit.bank.group_lines import BONDS, GROUP_DAYS, step_of, sums_by, unlikely_sums
-from generator._internal.audit.bank.lines import Line, LineKind, days_apart, months_of, total
 from generator._internal.audit.bank.pair_lines import FAR_DAYS, Key, Pair, grouped, look_alike, pairs_by
+from generator._internal.checks.bank_marks.lines import Line, LineKind, days_apart, months_of, total
 from generator._internal.checks.books.wording import are_alike, party_of, plain
 from generator._internal.model.table import ZERO
 

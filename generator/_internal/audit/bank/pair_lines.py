@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
 from generator._internal.audit.bank.contradictions import contradiction
-from generator._internal.audit.bank.lines import Line, LineKind, days_apart
+from generator._internal.checks.bank_marks.lines import Line, LineKind, days_apart
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import are_alike
 

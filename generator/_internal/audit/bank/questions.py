@@ -8,8 +8,8 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.lines import BankAccount, Line, Statement
 from generator._internal.audit.bank.pair_lines import grouped
+from generator._internal.checks.bank_marks.lines import BankAccount, Line, Statement
 from generator._internal.model.flag import short_digest
 from generator._internal.model.period import Period
 

@@ -8,11 +8,11 @@ from functools import cache
 from typing import NamedTuple
 
 from generator._internal.audit.bank.bank_files import BankFiles, Explanation, read_bank_files
-from generator._internal.audit.bank.bank_ledger import LedgerMonth, bank_ledger, bank_months
 from generator._internal.audit.bank.contradictions import doubt, is_others_charge, is_shown
 from generator._internal.audit.bank.coverage import Coverage
-from generator._internal.audit.bank.lines import BankAccount, Line, LineKind, Statement, total
 from generator._internal.audit.bank.questions import Question, questions_of, references, settled
+from generator._internal.checks.bank_marks.bank_ledger import LedgerMonth, bank_ledger, bank_months
+from generator._internal.checks.bank_marks.lines import BankAccount, Line, LineKind, Statement, total
 from generator._internal.checks.books.named_party import firms_named, is_for_many, is_go_between
 from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.village_books import Books

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
-from generator._internal.audit.bank.lines import Line
+from generator._internal.checks.bank_marks.lines import Line
 from generator._internal.checks.books.named_party import (
     firms_named,
     is_firm,

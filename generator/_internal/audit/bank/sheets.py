@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from generator._internal.audit.bank.bank_files import Explanation
 from generator._internal.audit.bank.contradictions import contradiction
-from generator._internal.audit.bank.lines import Line, LineKind, size_of, total
 from generator._internal.audit.bank.pair_lines import grouped, nearest_equal
 from generator._internal.audit.bank.questions import Question
 from generator._internal.audit.bank.reconcile import (
@@ -20,6 +19,7 @@ from generator._internal.audit.bank.reconcile import (
     Outstanding,
     Reconciliation,
 )
+from generator._internal.checks.bank_marks.lines import Line, LineKind, size_of, total
 from generator._internal.checks.books.named_party import is_firm, is_go_between
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from generator._internal.audit.bank.bank_ledger import undivided_months
 from generator._internal.audit.flags.evidence.attached_invoices import read_invoices
 from generator._internal.audit.flags.evidence.invoices import (
     InvoiceInDoubt,
@@ -29,6 +28,7 @@ from generator._internal.audit.flags.payments.perks import Hospitality
 from generator._internal.audit.flags.payments.repeats import PaidAgain
 from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.audit.flags.red_flag import RedFlag, title_of_rows
+from generator._internal.checks.bank_marks.bank_ledger import undivided_months
 from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of, signers_of
 from generator._internal.checks.books.rows import LedgerEntry

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 
+from generator._internal.builder.audit_step import AuditStep
 from generator._internal.model.manifest import HISTORY, SHALLOW, UNBUILT
 
 
@@ -28,6 +29,7 @@ class PortalContext:
     head: str
     is_shallow: bool = False
     unbuilt: tuple[str, ...] = ()
+    audit_step: AuditStep = field(kw_only=True)
 
     def facts(self) -> dict[str, str]:
         """Return the build's metadata for the manifest."""

@@ -8,7 +8,6 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
 
-from generator._internal.audit.site.audit_site import audit_plan
 from generator._internal.builder.portal.page_groups import LazyFile, PageGroup
 from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
@@ -16,7 +15,6 @@ from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.site import File, Page, Site, page_path
 from generator._internal.model.village import Township, Village
-from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
 from generator._internal.site.mkdocs.assets import public_files, theme_files
@@ -71,14 +69,17 @@ class PortalRenderer:
 
     def board(self, worklist: str = "") -> list[PageGroup]:
         """Return the audit site's page groups; its front page begins with the content ``worklist``."""
-        config = self._config
-        titles = {item.name: item.title for item in config.catalogue.latest()}
-        allowed = load_allowances(config.root).entries
-        as_of = self._context.as_of
-        plan = audit_plan(
-            self._townships, self._summaries, as_of, self._renderer, titles, allowed, self._remember, worklist
+        context = self._context
+        site, page_groups = context.audit_step.plan(
+            self._config,
+            self._townships,
+            self._summaries,
+            context.as_of,
+            self._renderer,
+            self._remember,
+            worklist,
         )
-        groups = [self._group(page_group, plan.site, None) for page_group in plan.parts]
+        groups = [self._group(page_group, site, None) for page_group in page_groups]
         return [*groups, self._static_group("assets", lambda: self._assets)]
 
     def keep(self) -> None:

@@ -14,6 +14,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any, Protocol, cast
 
+from generator._internal.builder.audit_step import AuditStep
 from generator._internal.builder.digests import SETUP, config_digest
 from generator._internal.builder.jobs import BuildContext, BuildFailure, BuildResult, Result, VillageJob
 from generator._internal.builder.village_builder import VillageBuilder
@@ -253,6 +254,7 @@ class WorkerConfig:
     townships: tuple[Township, ...]
     deliver: UploadHook | None = None
     today: date | None = None
+    audit_step: AuditStep = field(kw_only=True)
 
 
 def brief_of(
@@ -277,6 +279,7 @@ def brief_of(
         setup=context.setup,
         as_of=context.as_of,
         today=context.today,
+        audit_step=context.audit_step,
         output=str(context.output),
         states=str(context.states),
         townships=context.townships,
@@ -343,6 +346,7 @@ def _open(worker_config: WorkerConfig, scratch: Path) -> VillageBuilder:
             worker_config.townships,
             writer=f"{socket.gethostname()}-{os.getpid()}",
             today=worker_config.today,
+            audit_step=worker_config.audit_step,
         )
     )
 

@@ -14,10 +14,10 @@ import click
 
 from generator._internal.audit.bank.bank_change import BankChange, bank_folder, change_with, explain_line
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.lines import BankError, Override
-from generator._internal.audit.bank.marks import standing_marks
 from generator._internal.audit.bank.reconcile import Reconciliation, reconciliations
 from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
+from generator._internal.checks.bank_marks.lines import BankError, Override
+from generator._internal.checks.bank_marks.standing_marks import standing_marks
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.check_village import check_village
 from generator._internal.commands.arguments import resolve_period, resolve_village

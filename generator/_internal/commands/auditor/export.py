@@ -34,10 +34,11 @@ _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
 @as_of_option
 def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     """Write the county's records into TARGET; exit 1 when a village had to be left out."""
+    from generator._internal.audit.query_lines import QUERY_LINES
     from generator._internal.exports.export_county import export_county
 
     day = effective_date(as_of, settings_without_lists(root).as_of)
-    result = export_county(root, target, form, as_of=day)
+    result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES)
     click.echo(
         _("已导出 {villages} 个村（含乡镇、县）共 {rows} 行到 {folder}").format(
             villages=result.villages, rows=result.rows, folder=target

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import root_option, workers_option
 from generator._internal.commands.server.release_notice import kept_notes
@@ -90,7 +91,9 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
             Path(temp_folder) / "site-audit",
             Path(temp_folder) / "build" / "state",
         )
-        report = run_build(checkout, paths, as_of=day, workers=workers or os.cpu_count() or 1)
+        report = run_build(
+            checkout, paths, as_of=day, audit_step=AUDIT_STEP, workers=workers or os.cpu_count() or 1
+        )
         if report.failures:
             raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
         mismatches = list(compare_sites(_files_of(site), _files_of(paths.site)))

@@ -108,6 +108,7 @@ def build_and_report(
 ) -> BuildReport:
     """Build what changed, and print and return the report."""
     started = time.monotonic()
+    from generator._internal.audit.builder.county_audit import AUDIT_STEP
     from generator._internal.builder.build_county import run_build
 
     def build_date(settings: Settings) -> date:
@@ -118,6 +119,7 @@ def build_and_report(
         root,
         BuildPaths.below(root),
         as_of=build_date,
+        audit_step=AUDIT_STEP,
         executor=executor,
         is_whole=is_whole,
         progress=show_progress,
@@ -141,11 +143,8 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.mirrors.bucket_client import Bucket
     from generator._internal.publish.mirrors.upload_staging import StagingUploader
-    from generator._internal.server.web_server import (
-        languages_below,
-        temporary_lists,
-        temporary_pages_pattern,
-    )
+    from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
+    from generator._internal.server.web_server import languages_below
 
     Bucket(address, endpoint).require_no_versions()
     config = load_config(root)

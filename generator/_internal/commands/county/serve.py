@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
@@ -52,6 +53,7 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         root,
         paths,
         as_of=lambda settings: effective_date(as_of, settings.as_of),
+        audit_step=AUDIT_STEP,
         is_whole=emptied is not None and emptied.resolve() == paths.site.resolve(),
         today=effective_date(None, None),
     )

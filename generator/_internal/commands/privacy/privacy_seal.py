@@ -87,7 +87,7 @@ def withhold(site: Path, root: Path) -> None:
     from generator._internal.builder.jobs import manifest_path
     from generator._internal.config.county_config import load_config
     from generator._internal.publish.private_pages import files_with_persons
-    from generator._internal.server.web_server import temporary_lists
+    from generator._internal.publish.serving_rules import temporary_lists
 
     count = 0
     for path in list(files_with_persons(site, temporary_lists(load_config(root)))):

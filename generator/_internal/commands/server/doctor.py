@@ -15,6 +15,7 @@ import click
 
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
+from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
@@ -25,7 +26,7 @@ from generator._internal.server.backups.desk_health import desk_readings
 from generator._internal.server.backups.former_places import former_readings
 from generator._internal.server.outcome_health import examine_named_files, examine_outcomes
 from generator._internal.server.server_health import Health, ServerPaths, examine
-from generator._internal.server.server_state import read_state, stored_setting
+from generator._internal.server.server_state import read_state
 from generator._internal.server.store_health import examine_store
 
 _HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.BAD: N_("要改")}

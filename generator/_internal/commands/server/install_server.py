@@ -22,6 +22,7 @@ from generator._internal.commands.server.install_desk import (
 from generator._internal.config.county_config import load_config
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.git.hooks.install_hooks import install_list_hooks, install_publisher
+from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
@@ -29,6 +30,7 @@ from generator._internal.model.log_signatures import NAMESPACE
 from generator._internal.programs.server_user import find_user, give_folders, make_user, run_as
 from generator._internal.programs.server_version import installed_version
 from generator._internal.publish.releases.release_folders import CURRENT, require_target
+from generator._internal.publish.serving_rules import temporary_lists
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT, shipped_folder
 from generator._internal.server.nightly_job import NightlyJob
@@ -38,13 +40,12 @@ from generator._internal.server.server_setup import (
     require_repository,
     serve_by_nginx,
 )
-from generator._internal.server.server_state import lists_beside, server_key, stored_setting
+from generator._internal.server.server_state import lists_beside, server_key
 from generator._internal.server.web_server import (
     ServerOptions,
     languages_below,
     nginx_config,
     redirects_by_code,
-    temporary_lists,
 )
 
 _FOLDER = click.Path(file_okay=False, resolve_path=True, path_type=Path)

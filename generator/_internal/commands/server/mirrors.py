@@ -13,11 +13,8 @@ import click
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.publish.mirrors.known_mirrors import KnownMirror, note_mirror
-from generator._internal.server.web_server import (
-    languages_below,
-    temporary_lists,
-    temporary_pages_pattern,
-)
+from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
+from generator._internal.server.web_server import languages_below
 
 if TYPE_CHECKING:
     from generator._internal.publish.mirrors.bucket_client import Bucket

@@ -42,7 +42,7 @@ from generator._internal.publish.releases.publish_site import (
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
 from generator._internal.publish.releases.village_trees import trees_of
-from generator._internal.server.web_server import temporary_lists, temporary_pages_pattern
+from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
 from generator._internal.system.disk_errors import publish_disk_errors
 
 

@@ -17,6 +17,7 @@ from generator._internal.commands.server.install_desk import (
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import N_, _
 from generator._internal.programs.server_version import installed_version, version_in
+from generator._internal.publish.serving_rules import temporary_lists
 from generator._internal.records.find_files import walk_county
 from generator._internal.server.desk_service import DESK_PORT
 from generator._internal.server.web_server import (
@@ -27,7 +28,6 @@ from generator._internal.server.web_server import (
     redirects_by_code,
     require_apart,
     served_folder,
-    temporary_lists,
 )
 
 _FOLDER = click.Path(file_okay=False, path_type=Path)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import accumulate, pairwise
 
-from generator._internal.audit.bank.lines import BankError
+from generator._internal.checks.bank_marks.lines import BankError
 from generator._internal.checks.books.village_books import months_between
 from generator._internal.checks.figures import money
 from generator._internal.importer.bank.read_export import Export, ExportLine

@@ -14,17 +14,17 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.audit.bank.lines import BankError, says_cash
+from generator._internal.checks.bank_marks.lines import BankError, says_cash
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import day_of_serial, read_day
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.importer.bank.named_days import NamedDay, named_days, without_days
-from generator._internal.importer.read.open_file import open_workbook
-from generator._internal.importer.read.picture_sheet import is_picture
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.workbooks.open_file import open_workbook
+from generator._internal.workbooks.picture_sheet import is_picture
 
 _SUM = "(?:金额|发生额|发生数|额)?"
 _NAME = "(?:(?:账号[与及和/]?)?(?:户名|名称|账户名称?|单位(?:名称)?|信息|姓名|全称)(?:[与及和/]账号)?)"

@@ -21,8 +21,9 @@ from generator._internal.audit.bank.bank_files import (
     statement_name,
     stored_words,
 )
-from generator._internal.audit.bank.bank_ledger import LedgerMonth, bank_ledger, undivided_months
-from generator._internal.audit.bank.lines import (
+from generator._internal.audit.bank.reconcile import Reconciliation
+from generator._internal.checks.bank_marks.bank_ledger import LedgerMonth, bank_ledger, undivided_months
+from generator._internal.checks.bank_marks.lines import (
     BankAccount,
     BankError,
     Line,
@@ -31,8 +32,7 @@ from generator._internal.audit.bank.lines import (
     kind_of,
     says_cash,
 )
-from generator._internal.audit.bank.marks import standing_marks
-from generator._internal.audit.bank.reconcile import Reconciliation
+from generator._internal.checks.bank_marks.standing_marks import standing_marks
 from generator._internal.checks.books.parties import is_ours
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import PurePath
 
 from generator._internal.formats.cells.grid import Workbook
-from generator._internal.importer.documents.reading.text_blocks import Block, DocumentTable, Paragraph
+from generator._internal.formats.office.text_blocks import Block, DocumentTable, Paragraph
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
 from generator._internal.importer.documents.statements.read_statement import (
     INTERIM,

@@ -7,7 +7,6 @@ from typing import Any
 
 from generator._internal.config.catalogue.describe_field import kind_of, rules_of
 from generator._internal.formats.cells.grid import column_name
-from generator._internal.importer.excel_output.example_rows import example_rows
 from generator._internal.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
@@ -27,6 +26,7 @@ from generator._internal.importer.excel_output.workbook import (
 )
 from generator._internal.messages import N_, _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.workbooks.example_rows import example_rows
 
 TITLE_ROW, GUIDE_ROW, HEADING_ROW, EXAMPLE_ROW, FIRST_ROW = 1, 2, 3, 4, 5
 LAST_ROW = 2000

@@ -10,10 +10,9 @@ from pathlib import Path
 
 from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.title_dates import find_dates, period_of, times_of
+from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
-from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
-from generator._internal.importer.read.open_file import open_workbook
 from generator._internal.importer.recognise.identity.path_parts import PathPart, read_part
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
@@ -28,6 +27,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
 from generator._internal.records.source_file import read_bytes
+from generator._internal.workbooks.open_file import open_workbook
 
 _TITLE_ROWS = 3
 # The findings of a sheet that does not say of which year it is.

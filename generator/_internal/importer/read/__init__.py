@@ -1,1 +1,1 @@
-"""Opens an input file of any supported format as a workbook of cell grids."""
+"""Applies a clerk's edits to an opened workbook."""

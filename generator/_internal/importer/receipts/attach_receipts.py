@@ -17,7 +17,6 @@ from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.formats.text_piece import NO_TEXT, UNCLEAR, Extracted, Notice, Piece
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.receipts.read_invoices import FILE_LIMIT, UploadedFile, with_invoices
-from generator._internal.importer.write.edit_csv import EditableCsv, read_rows, set_receipts
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem
@@ -41,6 +40,7 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.records.column_parsers import CELL_LIMIT
+from generator._internal.records.edit_csv import EditableCsv, read_rows, set_receipts
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.receipt_store import (

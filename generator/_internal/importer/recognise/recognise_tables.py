@@ -14,7 +14,6 @@ from generator._internal.formats.cells.header_names import Vocabulary, side_in
 from generator._internal.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator._internal.importer.account.hidden_cells import hidden_parts
 from generator._internal.importer.cell_findings import FindingFactory, SkippedCells, SkippedKind
-from generator._internal.importer.read.open_file import holds_anything
 from generator._internal.importer.recognise.columns.header_rows import find_headings
 from generator._internal.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator._internal.importer.recognise.identity.mixed_tables import mixed_columns
@@ -44,6 +43,7 @@ from generator._internal.importer.recognise.split_tables import cut_tables, row_
 from generator._internal.messages import _
 from generator._internal.model.village import Village
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.workbooks.open_file import holds_anything
 
 __all__ = ["RecognisedWorkbook", "recognise_tables"]
 _HEADING_CELLS = 4

@@ -23,10 +23,10 @@ from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_context import rows_where
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.formats.cells.amounts import written
-from generator._internal.importer.write.edit_csv import read_rows, written_rows
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.records.csv_file import read_csv
+from generator._internal.records.edit_csv import read_rows, written_rows
 from generator._internal.records.table_reader import TableReader
 
 # A cell by column and row.

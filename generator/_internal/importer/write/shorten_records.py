@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator
 
 from generator._internal.checks.arithmetic.derived_cells import redundant_cells
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.write.edit_csv import read_rows, written_rows
 from generator._internal.model.item import TableSchema
+from generator._internal.records.edit_csv import read_rows, written_rows
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 

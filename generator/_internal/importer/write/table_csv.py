@@ -12,8 +12,8 @@ from generator._internal.diff.manual_changes import MONEY_ROLES, find_manual_cha
 from generator._internal.diff.table_diff import TableDiff, compare_tables
 from generator._internal.diff.text_table import CompareProblem, TextTable, table_of
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.importer.write.edit_csv import read_rows
 from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.records.edit_csv import read_rows
 
 Row = tuple[str, ...]
 

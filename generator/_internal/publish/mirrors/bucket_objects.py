@@ -12,7 +12,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.publish.http_client import LARGEST
 from generator._internal.publish.releases.precompress import GZIP, gunzip, without_copies
-from generator._internal.server.web_server import (
+from generator._internal.publish.serving_rules import (
     MEDIA_TYPES,
     NO_STORE,
     REVALIDATE,

@@ -26,8 +26,8 @@ from generator._internal.publish.releases.check_release import (
 )
 from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree
 from generator._internal.publish.releases.village_trees import VillageTree
+from generator._internal.publish.serving_rules import temporary_lists
 from generator._internal.records.find_files import County
-from generator._internal.server.web_server import temporary_lists
 from generator._internal.system.parallel_map import parallel_map
 
 

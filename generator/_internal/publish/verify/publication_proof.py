@@ -9,6 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.queries import stored_setting
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
@@ -26,7 +27,6 @@ from generator._internal.model.shown_records import ShownState, read_aspects, sh
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
-from generator._internal.server.server_state import stored_setting
 
 # In the clone's configuration: the address that has published during a push, the commit that it last
 # confirmed, and the length of the log when something was sent that it did not confirm.

@@ -12,6 +12,7 @@ from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.site import Page
 from generator._internal.site.renderer import Renderer
+from generator._internal.workbooks.example_rows import example_rows
 
 _PERIODS = {"month": "2026-03", "quarter": "2026Q1", "half": "2026H1", "year": "2026", None: "2026-03-15"}
 _DEADLINE_MESSAGES = {
@@ -35,9 +36,6 @@ def guide_page(
 
     ``kinds`` are the titles of those who disclose: village, community and so on.
     """
-    # Guides change only with the configuration, so most builds need not load the importer.
-    from generator._internal.importer.excel_output.example_rows import example_rows
-
     title = _("{item}填报指南").format(item=item.title)
     tables = [(translate_term(item.schema.title) or _("要填的列"), list(_columns(item.schema)))]
     tables += [

@@ -8,10 +8,7 @@ from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
-from generator._internal.audit.bank.bank_ledger import bank_ledger
 from generator._internal.audit.bank.contradictions import CHARGES, is_others_charge
-from generator._internal.audit.bank.lines import BankError, Line, size_of
-from generator._internal.audit.bank.marks import standing_marks
 from generator._internal.audit.bank.reconcile import (
     DROPPED_ROWS,
     UNSURE_DIFFERENCE,
@@ -42,6 +39,9 @@ from generator._internal.audit.flags.evidence.statement_lines import (
 )
 from generator._internal.audit.flags.red_flag import LARGE_EXPENSE, MOST_NOTED, RedFlag, title_of_rows
 from generator._internal.audit.flags.unseen_records import months_named
+from generator._internal.checks.bank_marks.bank_ledger import bank_ledger
+from generator._internal.checks.bank_marks.lines import BankError, Line, size_of
+from generator._internal.checks.bank_marks.standing_marks import standing_marks
 from generator._internal.checks.books.named_party import payees_named
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.calendar.obligations import due_of

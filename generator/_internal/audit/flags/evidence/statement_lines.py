@@ -7,12 +7,12 @@ from decimal import Decimal
 
 from generator._internal.audit.bank.bank_change import bank_folder
 from generator._internal.audit.bank.bank_files import statement_name
-from generator._internal.audit.bank.bank_ledger import bank_ledger, bank_months
 from generator._internal.audit.bank.contradictions import CHARGES, contradiction, is_shown
-from generator._internal.audit.bank.lines import Line, Statement, days_apart, months_of
 from generator._internal.audit.bank.pair_lines import FAR_DAYS, grouped, nearest_equal
 from generator._internal.audit.bank.reconcile import Outstanding, Reconciliation, reconciliations
 from generator._internal.audit.flags.flagged_rows import flagged_row
+from generator._internal.checks.bank_marks.bank_ledger import bank_ledger, bank_months
+from generator._internal.checks.bank_marks.lines import Line, Statement, days_apart, months_of
 from generator._internal.checks.books.named_party import is_for_many
 from generator._internal.checks.books.officers import officers_named
 from generator._internal.checks.books.rows import Row

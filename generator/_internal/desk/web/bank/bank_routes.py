@@ -13,11 +13,11 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.audit.bank.bank_change import BankChange, change_with, explain_line
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.bank_ledger import bank_ledger
-from generator._internal.audit.bank.lines import BankError, Override
-from generator._internal.audit.bank.marks import standing_marks
 from generator._internal.audit.bank.reconcile import reconciliations
 from generator._internal.audit.bank.sheets import Sheet, sheets_html, sheets_of
+from generator._internal.checks.bank_marks.bank_ledger import bank_ledger
+from generator._internal.checks.bank_marks.lines import BankError, Override
+from generator._internal.checks.bank_marks.standing_marks import standing_marks
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.check_village import check_village
 from generator._internal.desk.web.app_context import current_context

@@ -28,13 +28,13 @@ from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.documents.identify_document import statement_sheets
 from generator._internal.importer.excel_output.document_template import document_template_bytes
 from generator._internal.importer.excel_output.workbook_template import template_bytes
-from generator._internal.importer.read.open_file import holds_anything
 from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
 from generator._internal.records.stored_files import stored_files
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.guide_page import guide_url
+from generator._internal.workbooks.open_file import holds_anything
 
 home = Blueprint("home", __name__)
 

@@ -23,9 +23,9 @@ from generator._internal.desk.web.routes.receipt_routes import (
 from generator._internal.desk.web.uploads import Upload, UploadNotFoundError
 from generator._internal.desk.web.views.cover_view import cover_page, offers_of, pictures_in
 from generator._internal.formats.cells.grid import parse_cell_name
-from generator._internal.importer.read.picture_sheet import piece_of
 from generator._internal.messages import _
 from generator._internal.privacy.redact.receipt_format import form_of
+from generator._internal.workbooks.picture_sheet import piece_of
 
 covers = Blueprint("covers", __name__)
 pictures = Blueprint("pictures", __name__)

@@ -8,10 +8,10 @@ from itertools import pairwise
 
 from generator._internal.formats.cells.article_numbers import NUMBER, STYLES
 from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.document_yaml import field_name
 from generator._internal.importer.documents.fields.document_account import UNDERSTOOD
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 
+from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.document_yaml import field_name, rows_of
 from generator._internal.importer.documents.fields.document_account import OPEN
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.other_events import is_of_other_event, words_before
-from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.messages import _
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex

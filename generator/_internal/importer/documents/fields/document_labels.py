@@ -7,11 +7,11 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from generator._internal.config.catalogue.describe_field import kind_of
+from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.fields.document_account import UNDERSTOOD
 from generator._internal.importer.documents.fields.document_dates import DAY, day_in, is_signers, label_stem
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.other_events import is_of_other_event
-from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex

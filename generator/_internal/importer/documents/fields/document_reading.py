@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from generator._internal.formats.office.text_blocks import Block, Paragraph
 from generator._internal.importer.documents.document_yaml import field_name
-from generator._internal.importer.documents.reading.text_blocks import Block, Paragraph
 from generator._internal.model.item import DisclosureItem
 
 

@@ -9,11 +9,11 @@ from decimal import Decimal
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.header_names import ColumnMapping, Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.office.text_blocks import DocumentTable, row_text
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, UNDERSTOOD
 from generator._internal.importer.documents.fields.document_candidates import POST, post_above, round_at
 from generator._internal.importer.documents.fields.document_dates import is_signers
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.reading.text_blocks import DocumentTable, row_text
 from generator._internal.importer.recognise.footers import is_footer
 from generator._internal.importer.recognise.rows.row_kinds import is_total
 from generator._internal.importer.recognise.value_aliases import spellings_for

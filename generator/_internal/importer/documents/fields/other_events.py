@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
+from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.reading.text_blocks import Paragraph
 from generator._internal.system.lazy_regex import lazy_regex
 
 # 比上届增加 and 上届任期届满 refer to this election.

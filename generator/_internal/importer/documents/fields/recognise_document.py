@@ -10,6 +10,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.office.text_blocks import (
+    Block,
+    DocumentTable,
+    Omission,
+    Paragraph,
+    row_text,
+)
 from generator._internal.importer.documents.document_fields import tidy_fields
 from generator._internal.importer.documents.fields.document_account import (
     LEFT_OUT,
@@ -34,13 +41,6 @@ from generator._internal.importer.documents.fields.document_labels import is_for
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.document_votes import take_seats, take_votes
 from generator._internal.importer.documents.fields.list_tables import take_list_table
-from generator._internal.importer.documents.reading.text_blocks import (
-    Block,
-    DocumentTable,
-    Omission,
-    Paragraph,
-    row_text,
-)
 from generator._internal.importer.documents.statements.read_statement import take_statement
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem

@@ -6,17 +6,17 @@ from collections.abc import Iterator
 
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
-from generator._internal.formats.text_piece import Limits
-from generator._internal.importer.documents.reading.text_blocks import (
+from generator._internal.formats.office.text_blocks import (
     Block,
     DocumentTable,
     Omission,
     Paragraph,
 )
-from generator._internal.importer.documents.reading.word_body import BODY, read_word_body
-from generator._internal.importer.read.open_file import open_workbook
+from generator._internal.formats.office.word_body import BODY, read_word_body
+from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
+from generator._internal.formats.text_piece import Limits
 from generator._internal.messages import _
+from generator._internal.workbooks.open_file import open_workbook
 
 __all__ = ["Block", "DocumentTable", "Paragraph", "SourceError", "read_source"]
 

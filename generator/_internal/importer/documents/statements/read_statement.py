@@ -14,11 +14,11 @@ from decimal import Decimal
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import money_factor
+from generator._internal.formats.office.text_blocks import DocumentTable
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, text_field_of
 from generator._internal.importer.documents.fields.document_dates import is_signers, take_signature
 from generator._internal.importer.documents.fields.document_labels import take_labels
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.reading.text_blocks import DocumentTable
 from generator._internal.importer.documents.statements.balance_rows import is_balance, take_balance
 from generator._internal.importer.documents.statements.income_rows import is_income, take_income
 from generator._internal.importer.documents.statements.statement_rows import (

@@ -14,10 +14,10 @@ from decimal import ROUND_HALF_UP, Decimal
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.cells.units import money_factor, unit_of_heading
+from generator._internal.formats.office.text_blocks import row_text
 from generator._internal.importer.documents.fields.document_account import OPEN, UNDERSTOOD
 from generator._internal.importer.documents.fields.document_dates import is_signers
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.reading.text_blocks import row_text
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
 

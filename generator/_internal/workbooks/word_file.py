@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from generator._internal.formats.cells.grid import BLANK, Grid, Merge, SheetDetails, Workbook, text_cell
+from generator._internal.formats.office.text_blocks import DocumentTable, Omission, Paragraph
+from generator._internal.formats.office.word_body import read_word_body
 from generator._internal.formats.office.zip_reader import ZipMembers
-from generator._internal.importer.documents.reading.text_blocks import DocumentTable, Omission, Paragraph
-from generator._internal.importer.documents.reading.word_body import read_word_body
 
 
 def read_word_workbook(package: ZipMembers, file: str) -> Workbook | None:

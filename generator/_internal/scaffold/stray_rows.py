@@ -10,9 +10,9 @@ from itertools import pairwise
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.importer.write.edit_csv import EditableCsv, read_rows, written_rows
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
+from generator._internal.records.edit_csv import EditableCsv, read_rows, written_rows
 
 _REMARK = "备注"
 

@@ -9,15 +9,15 @@ from decimal import Decimal
 from xml.etree.ElementTree import Element, TreeBuilder
 
 from generator._internal.formats.cells.numerals import chinese_number
-from generator._internal.formats.office.xml_parts import local, parse_xml
-from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
-from generator._internal.formats.text_piece import DAMAGED
-from generator._internal.importer.documents.reading.text_blocks import (
+from generator._internal.formats.office.text_blocks import (
     Block,
     DocumentTable,
     Omission,
     Paragraph,
 )
+from generator._internal.formats.office.xml_parts import local, parse_xml
+from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
+from generator._internal.formats.text_piece import DAMAGED
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
 

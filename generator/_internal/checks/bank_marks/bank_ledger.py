@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from decimal import Decimal
 
-from generator._internal.audit.bank.lines import Line, LineKind, kind_of, total
 from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.bank_marks.lines import Line, LineKind, kind_of, total
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.model.period import Period

@@ -22,11 +22,11 @@ from generator._internal.formats.cells.text_file import TextProblem, is_plausibl
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.sheets.stale_formulas import without_stale_results
 from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, Limits
-from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.read.picture_sheet import FORM, is_picture, read_picture_grids
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.workbooks.cell_finding import CellFinding
+from generator._internal.workbooks.picture_sheet import FORM, is_picture, read_picture_grids
 
 SIZE_LIMIT = 32 * 1024 * 1024
 SHEET_LIMIT = 60
@@ -158,7 +158,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
             raise FindingError("sheet-password")
         return _open_ods(filter(None, map(package.get, ("styles.xml", "content.xml"))), file, names)
     if "word/document.xml" in package:
-        from generator._internal.importer.read.word_file import read_word_workbook
+        from generator._internal.workbooks.word_file import read_word_workbook
 
         if workbook := read_word_workbook(package, file):
             return workbook

@@ -1,0 +1,68 @@
+"""The audit step that the commands and the API pass to a build."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from importlib import import_module
+from typing import TYPE_CHECKING
+
+from generator._internal.audit.builder.build_worklist import write_worklist
+
+if TYPE_CHECKING:
+    from generator._internal.checks.check_village import CheckedVillage
+    from generator._internal.config.county_config import CountyConfig
+    from generator._internal.history.corrections.correction_kinds import CorrectionHistory
+    from generator._internal.history.timeline import Timeline
+    from generator._internal.model.site import Site
+    from generator._internal.model.village import Township
+    from generator._internal.reports.village_summaries import FlaggedCorrection, VillageSummary
+    from generator._internal.site.cached_parts import CachedPageGroup, Remember
+    from generator._internal.site.renderer import Renderer
+    from generator._internal.site.village_data import VillageData
+
+
+@dataclass(frozen=True, slots=True)
+class CountyAudit:
+    """An ``AuditWithWorklist``. It imports late: a build without changes loads no red flag or template."""
+
+    write_worklist = staticmethod(write_worklist)
+
+    def preload(self) -> None:
+        for module in ("flags.read_flags", "site.worklist", "site.correction_flags"):
+            import_module(f"generator._internal.audit.{module}")
+
+    def flags(
+        self, checked: tuple[CheckedVillage, CorrectionHistory], timeline: Timeline, config: CountyConfig
+    ) -> object:
+        from generator._internal.audit.flags.read_flags import corrected_books
+        from generator._internal.audit.site.worklist import examine
+
+        return examine(corrected_books(*checked, timeline, config))
+
+    def corrections(self, village_data: VillageData) -> list[FlaggedCorrection]:
+        from generator._internal.audit.site.correction_flags import correction_facts
+
+        return correction_facts(village_data, is_complete=True)
+
+    def plan(
+        self,
+        config: CountyConfig,
+        townships: Sequence[Township],
+        summaries: Sequence[VillageSummary],
+        as_of: date,
+        renderer: Renderer,
+        remember: Remember,
+        worklist: str,
+    ) -> tuple[Site, Sequence[CachedPageGroup]]:
+        from generator._internal.audit.site.audit_site import audit_plan
+        from generator._internal.privacy.allowlist import load_allowances
+
+        titles = {item.name: item.title for item in config.catalogue.latest()}
+        allowed = load_allowances(config.root).entries
+        plan = audit_plan(townships, summaries, as_of, renderer, titles, allowed, remember, worklist)
+        return plan.site, plan.parts
+
+
+AUDIT_STEP = CountyAudit()

@@ -1,0 +1,1 @@
+"""Whether a ledger is still the one that agreed with the bank; no statement is read here."""
