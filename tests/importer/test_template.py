@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -134,6 +135,25 @@ def test_a_ledger_s_second_example_is_a_payment_whose_balance_comes_out():
 
     assert Decimal(second["结余"]) == Decimal(first["结余"]) - Decimal(second["支出"])
     assert (first["序号"], second["序号"], second["收入"]) == ("001", "002", "")
+
+
+@pytest.mark.parametrize(
+    ("name", "example"),
+    [
+        ("日期", "3月5日"),
+        ("日期", "2026-02-30"),
+        ("日期", "9999-12-31"),
+        ("结余", "1,200元"),
+        ("结余", "inf"),
+    ],
+)
+def test_an_example_that_cannot_be_continued_stands_in_both_rows(name: str, example: str):
+    item = next(item for item in TABLES if item.name == "finance")
+    fields = tuple(replace(one, example=example) if one.name == name else one for one in item.schema.fields)
+
+    rows = example_rows(replace(item, schema=replace(item.schema, fields=fields)))
+
+    assert [row[name] for row in rows] == [example, example]
 
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))

@@ -25,8 +25,8 @@ def example_rows(item: DisclosureItem) -> tuple[dict[str, str], dict[str, str]]:
     first = {column.name: _example(column) for column in item.schema.fields}
     second = dict(first)
     for column in item.schema.fields:
-        if column.type == "date" and first[column.name]:
-            second[column.name] = (date.fromisoformat(first[column.name]) + timedelta(days=1)).isoformat()
+        if column.type == "date":
+            second[column.name] = _next_day(first[column.name])
     total = item.check(Total)
     if total and total.label in second:
         # Where the rows are added up, the second one of two is their total.
@@ -51,6 +51,14 @@ def _make_distinct(item: DisclosureItem, first: Mapping[str, str], second: dict[
         if all(first[name] == second[name] for name in names):
             name = next((name for name in reversed(names) if first[name]), names[-1])
             second[name] = _next_key(item.schema.field_named(name), first[name])
+
+
+def _next_day(text: str) -> str:
+    """Return the day after ``text``; ``text`` itself where there is none."""
+    try:
+        return (date.fromisoformat(text) + timedelta(days=1)).isoformat()
+    except (ValueError, OverflowError):
+        return text
 
 
 def _next_code(text: str) -> str:
@@ -92,12 +100,14 @@ def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dic
     """Make the second row of a ledger continue the first, with the correct balance."""
     schema = item.schema
     income, expense, balance = (schema.name_of(role) for role in ("income", "expense", "balance"))
-    if income is None or expense is None or balance is None or not first[balance]:
+    if income is None or expense is None or balance is None or not is_plain_decimal(first[balance]):
         return
     kind, summary_column = schema.name_of("category"), schema.name_of("lead")
     if kind is not None and "办公费" in schema.field_named(kind).constraints.get("enum", ()):
         second |= {kind: "办公费", income: "", expense: "120.00"}
         if summary_column is not None:
             second[summary_column] = "付打印纸款"
+    if not all(is_plain_decimal(second[name] or "0") for name in (income, expense)):
+        return
     change = Decimal(second[income] or 0) - Decimal(second[expense] or 0)
     second[balance] = written(Decimal(first[balance]) + change, schema.field_named(balance)) or ""
