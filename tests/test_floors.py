@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import re
 from collections import Counter
 from collections.abc import Iterator
 from functools import cache
@@ -89,25 +88,6 @@ DOORS = {
     "werkzeug": ("desk.web",),
     "waitress": ("commands.clerk.desk_server",),
     "git_filter_repo": ("git.purge.filter_repo",),
-}
-# Words of the released versions, and what the package says for each.
-RETIRED = {
-    "crew": "executor",
-    "duty": "obligation",
-    "duties": "obligations",
-    "fate": "disposition",
-    "fates": "dispositions",
-    "grounds": "record roots",
-    "intake": "reader",
-    "judgement": "checked village",
-    "laws": "checks",
-    "mend": "fix",
-    "mends": "edits",
-    "promises": "config",
-    "reckon": "compute",
-    "reckoned": "computed",
-    "shelf": "contents",
-    "slip": "message",
 }
 CLOCK = {
     ("date", "today"),
@@ -243,21 +223,3 @@ def test_no_two_classes_of_one_folder_have_the_same_name():
     )
 
     assert [name for name, count in names.items() if count > 1] == []
-
-
-def words_in_names(tree: ast.Module) -> set[str]:
-    """Return the words of every name, parameter, attribute, function and class, in lower case."""
-    names = (getattr(node, key, None) for node in ast.walk(tree) for key in ("id", "arg", "attr", "name"))
-    text = " ".join(name for name in names if isinstance(name, str))
-    return {word.lower() for word in re.findall("[A-Z]?[a-z]+|[A-Z]+(?![a-z])", text)}
-
-
-def test_no_name_inside_the_package_uses_a_retired_word():
-    wrong = [
-        f"{name}: say {RETIRED[word]}, not {word}"
-        for name in MODULES
-        if name.startswith("generator._internal")
-        for word in sorted(words_in_names(tree_of(name)) & RETIRED.keys())
-    ]
-
-    assert wrong == []

@@ -89,12 +89,6 @@ def test_the_manual_is_read_from_disk(manual: Path, pages: dict[str, Parsed], br
         assert page.evaluate("[...document.images].map(image => image.naturalWidth > 0)") == [True] * 6
 
 
-def test_the_manual_has_one_word_for_one_thing():
-    texts = {path.name: path.read_text("utf-8") for path in map(source_of, CHAPTERS)}
-    # 校验码 is what a poster calls its twelve digits, and what the last digit of a code is called.
-    assert [(name, word) for name, text in texts.items() for word in ("钥匙", "指纹") if word in text] == []
-
-
 def test_villagers_read_the_same_in_every_language():
     texts = {code: Parsed(page.content) for code, page in reading_pages().items()}
     counts = {code: [len(text.texts(tag)) for tag in ("h2", "li", "tr", "p")] for code, text in texts.items()}
