@@ -35,7 +35,8 @@ from generator._internal.desk.web.app_context import AppContext
 ROOT = Path(__file__).resolve().parents[1]
 PICTURES = ROOT / "generator/_internal/site/pictures"
 VILLAGE_PICTURE = ROOT / "docs/village.png"
-CHROMIUM = "/usr/bin/chromium"
+_BROWSER = os.environ.get("CHROMIUM") or shutil.which("chromium") or "chromium-browser"
+CHROMIUM = shutil.which(_BROWSER) or _BROWSER
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")
 # The browser's order of a date is English where it has no other language installed; a clerk's is Chinese.
 LOCAL_WORDS = """() => {

@@ -25,7 +25,8 @@ from typing import Any, ClassVar, Literal
 from playwright.sync_api import Browser, ViewportSize, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[1]
-CHROMIUM = "/usr/bin/chromium"
+_BROWSER = os.environ.get("CHROMIUM") or shutil.which("chromium") or "chromium-browser"
+CHROMIUM = shutil.which(_BROWSER) or _BROWSER
 LOCK = ROOT / "requirements" / "lighthouse"
 TOOLS = ROOT / "build" / "lighthouse"
 FLAGS = (

@@ -16,7 +16,6 @@ fi
 lock=requirements/$kind.lock
 venv_python=.venv/bin/python
 system_python=/usr/bin/python3
-browser=/usr/bin/chromium
 cjk_font=/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc
 
 case $kind in
@@ -110,11 +109,19 @@ install_debian_packages() { # package ...
     rm -f "$log"
 }
 
+have_browser() {
+    if [ -n "${CHROMIUM:-}" ]; then
+        command -v "$CHROMIUM"
+    else
+        command -v chromium-headless-shell || command -v chromium || command -v chromium-browser
+    fi >/dev/null 2>&1
+}
+
 # 1. What the system must have.
 missing=
 command -v git >/dev/null 2>&1 || missing="$missing git"
 if [ "$kind" = test ]; then
-    [ -x "$browser" ] || missing="$missing chromium"
+    [ -n "${CHROMIUM:-}" ] || have_browser || missing="$missing chromium"
     have_cjk_font || missing="$missing fonts-noto-cjk"
     have_library libatomic.so.1 || missing="$missing libatomic1" # playwright drives the browser with a program that is linked to it
     # What WeasyPrint sets posters with.
@@ -151,15 +158,15 @@ else
 fi
 # shellcheck disable=SC2086 # a list of package names
 [ -z "$missing" ] || install_debian_packages $missing
-if [ "$kind" = test ] && ! [ -x "$browser" ]; then
-    fail "The tests need Chromium at $browser." "测试需要 ${browser}。"
+if [ "$kind" = test ] && ! have_browser; then
+    fail "Chromium was not found: install it, or set CHROMIUM to its path." "找不到 Chromium：请安装，或把 CHROMIUM 设为它的路径。"
 fi
 
 # What makes the tests quicker and nothing else: the browser without its windows draws a page in a third of the time,
 # and fonts are cut by a library in a tenth. Not every release has them, or by these names.
 if [ "$kind" = test ] && ! lock_is_installed; then
     quicker=
-    [ -x "$browser-headless-shell" ] || quicker="$quicker chromium-headless-shell"
+    command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null 2>&1 || quicker="$quicker chromium-headless-shell"
     have_library libharfbuzz-subset.so.0 || quicker="$quicker libharfbuzz-subset0"
     for package in $quicker; do
         (install_debian_packages "$package") ||

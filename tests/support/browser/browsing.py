@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import os
+import shutil
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
@@ -17,9 +18,11 @@ from tests.support.web import Quiet, served
 
 # The whole browser opens a window with its own pages for each context, which takes three times what the page
 # does; Debian's shell of the same build draws the page alone. CHROMIUM names the one to use instead.
-_CHROMIUMS = (Path("/usr/bin/chromium-headless-shell"), Path("/usr/bin/chromium"))
-CHROMIUM = Path(os.environ.get("CHROMIUM") or next(filter(Path.exists, _CHROMIUMS), _CHROMIUMS[-1]))
-MISSING = f"{CHROMIUM} is missing: on Debian run `apt-get install chromium fonts-noto-cjk` as root"
+_NAMES = ("chromium-headless-shell", "chromium", "chromium-browser")
+CHROMIUM = shutil.which(os.environ.get("CHROMIUM") or next(filter(shutil.which, _NAMES), "chromium"))
+MISSING = (
+    "Chromium was not found: install it (Debian: `apt-get install chromium`), or set CHROMIUM to its path"
+)
 FLAGS = (
     "--headless",
     "--no-sandbox",
@@ -86,10 +89,10 @@ def chromium() -> Iterator[Browser]:
     Playwright cannot be started twice in a process, and to start a browser takes as long as many a test.
     """
     if not _browsers:
-        if not CHROMIUM.exists():
+        if CHROMIUM is None:
             pytest.fail(MISSING, pytrace=False)
         playwright = _running.enter_context(sync_playwright())
-        browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=list(FLAGS))
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=list(FLAGS))
         _running.callback(browser.close)
         _browsers.append(browser)
     browser = _browsers[0]
