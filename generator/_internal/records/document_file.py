@@ -14,6 +14,7 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlProblem, YamlText
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.full_form import full_form, names_by_key
@@ -38,13 +39,25 @@ def read_document(
     keys = {*parts, *(field.name for schema in (head.schema, *schemas.values()) for field in schema.fields)}
     typed = parse_yaml(text, keys)
     # Most documents are in their full form, and expanding costs as much as reading.
-    if not any(one.short.defaults or one.short.from_head or one.short.implied_by for one in schemas.values()):
+    if _may_be_full(typed.value, schemas):
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings:
             return table, tables, findings
     keys.update(*map(names_by_key, (head.schema, *schemas.values())))
     typed = parse_yaml(text, keys) if typed.problems else typed
     return _read_tables(full_form(typed, head.schema, schemas), file, head, parts, keys)
+
+
+def _may_be_full(value: object, parts: Mapping[str, TableSchema]) -> bool:
+    """Return whether a document leaves no list or cell to be filled in by its short form."""
+    for name, schema in parts.items():
+        rows = value.get(name, []) if isinstance(value, dict) else None
+        filled = (*schema.short.defaults, *schema.short.from_head)
+        if not isinstance(rows, list) or (schema.short.implied_by and not rows):
+            return False
+        if not all(isinstance(row, dict) and all(map(row.get, filled)) for row in rows):
+            return False
+    return True
 
 
 def _read_tables(
@@ -61,7 +74,11 @@ def _read_tables(
             findings.append(Finding.of("document-empty", Place(file), fields="、".join([*names, *parts])))
         return Table.empty(head.schema), {}, findings
     record = document.value
-    findings += _unknown_keys(record, [*names, *parts], (), document, file, head)
+    in_head = (one.schema for one in parts.values() if one.schema.short.in_head)
+    unused = [field.name for schema in in_head for field in schema.fields if field.name not in record]
+    findings += _unknown_keys(
+        record, list(dict.fromkeys((*names, *unused, *parts))), (), document, file, head
+    )
     lines = {name: document.line_of(name) for name in names}
     findings += _non_scalar_findings(record, lines, file)
     table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)

@@ -33,15 +33,19 @@ def end_of_rows(sheet: Sheet, columns: Mapping[str, Column], vocabulary: Vocabul
     """Return how many rows of the body stand above its signatures and notes."""
     body = sheet.body
     start = len(body)
+    names = [one.position for one in columns.values() if one.field.is_required and _is_free_text(one.field)]
     while start > max(0, len(body) - _MOST_LINES) and not is_entry(body[start - 1][1], columns):
         start -= 1
     for index in range(start, len(body)):
         line, row = body[index]
         texts = _texts(row)
         is_set_off = index > 0 and line > body[index - 1][0] + 1 and len(texts) == 1
+        # Words alone are an unfinished entry only in the column that names one.
+        is_named = any(any(row[at : at + 1]) for at in names) and not texts[0].endswith("。")
+        is_note = len(texts) == 1 and not (is_named or texts[0][:1].isdecimal())
         is_labelled = _LABEL.match(texts[0]) or vocabulary.is_unshown("", texts[0])
         words = [text for text in texts if not _DAY.fullmatch(text)]
-        if is_set_off or is_labelled or (words and all(map(SIGNATURE.fullmatch, words))):
+        if is_set_off or is_note or is_labelled or (words and all(map(SIGNATURE.fullmatch, words))):
             return index
     return len(body)
 
@@ -68,6 +72,10 @@ def _is_value(text: str, field: Field) -> bool:
 def _is_free(text: str, field: Field) -> bool:
     if field.type == "date":
         return text[0].isdecimal()
+    return _is_free_text(field)
+
+
+def _is_free_text(field: Field) -> bool:
     return field.type == "string" and not {"enum", "pattern"} & field.constraints.keys()
 
 

@@ -59,6 +59,8 @@ def _read(sheet: Sheet, file: str, reader: TableReader, village: Village | None)
         *title_findings(sheet.title, file, village, period, is_ledger=schema.rows.accounts is not None),
     ]
     rows = list(_whole_rows(sheet.body[:end], sheet.heading[1], found, file, findings))
+    if day := found.get(schema.name_of("date") or ""):
+        _join_months(rows, sheet.heading[1], day.position)
     lines = [line for line, _row in rows]
     columns = _spelt(
         rows, found, schema, Speller(file, lines, period, sheet.separator == ";", reader.spellings)
@@ -123,6 +125,20 @@ def _whole_rows(
 def _is_caption(row: Sequence[str], columns: Mapping[str, Column]) -> bool:
     """Return whether a row's only cell heads the rows below it, as 一、收入 does."""
     return bool(row[0]) and not is_entry(row, columns) and not row[0].strip().endswith("计")
+
+
+def _join_months(rows: Sequence[Line], heading: Sequence[str], day: int) -> None:
+    """Move a journal's column 月 into the column 日 beside it; a month is written only where it changes."""
+    if [label.strip() for label in heading[day - 1 : day + 1]] != ["月", "日"]:
+        return
+    month = ""
+    for _line, row in rows:
+        first, second = row[day - 1].strip(), row[day].strip()
+        month = first if first.isdecimal() else month
+        if month and second.isdecimal() and first in ("", month):
+            row[day - 1 : day + 1] = "", f"{month}月{second}日"
+        elif not second:
+            row[day - 1 : day + 1] = "", "" if first == month else first
 
 
 def _spelt(
