@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from operator import eq
 
-from generator._internal.diff.renumbered_rows import edited_in_place
+from generator._internal.diff.renumbered_rows import Pairing
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.importer.write.keep_parties import Names
 from generator._internal.importer.write.table_csv import Row
 from generator._internal.model.item import DisclosureItem, Field
-from generator._internal.records.party_file import Parties
 
-Cells = tuple[str, ...]
 # How many rows between the same neighbours are compared with each other; keeps the work linear.
 _SEARCH_WINDOW = 20
 
@@ -35,19 +33,21 @@ def paired_rows(
     ]
     positions = [(schema.fields.index(column), column.is_numeric) for column in compared]
 
-    def contents(rows: Sequence[Row]) -> list[Cells]:
-        return [
-            tuple(normalise_number(row[index]) if is_number else row[index] for index, is_number in positions)
-            for row in rows
-        ]
+    def contents(rows: Sequence[Row], parties: Mapping[int, Sequence[str]], nobody: str) -> dict[int, Row]:
+        """Return the compared cells of each row, followed by all its parties and by its payee alone."""
+        return {
+            index: (
+                *(normalise_number(row[at]) if is_number else row[at] for at, is_number in positions),
+                *("\n".join(parties.get(index, ())[:width]).strip() or nobody for width in (None, 1)),
+            )
+            for index, row in enumerate(rows)
+        }
 
+    # The columns in which two different rows seldom agree.
     distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
-    name_columns = [
-        index for role in ("person", "lead") for index, column in enumerate(compared) if column.role == role
-    ]
-    name = name_columns[0] if name_columns else None
-    old, new = contents(before), contents(after)
-    pairs: dict[int, int] = {}
+    # A row without parties equals none of the other side.
+    old, new = contents(before, names[0], ""), contents(after, names[1], " ")
+    pairing = Pairing(old, new)
     if is_own_file:
         at = schema.fields.index(key)
         numbered = {row[at]: index for index, row in enumerate(before)}
@@ -55,125 +55,59 @@ def paired_rows(
         if len(same) == len(before) == len(after):
             return same
         # With other rows, the file may be another version than the stored one.
-        pairs = {x: y for x, y in same.items() if 2 * _agreement(old[y], new[x], distinctive) > 1}
+        pairing.pair((x, y) for x, y in same.items() if 2 * _agreement(old[y], new[x], distinctive) > 1)
     if item.is_ledger:
-        _pair_like_entries(old, new, compared, names, pairs)
-    return _matched_rows(old, new, name, distinctive, pairs, is_person=bool(schema.name_of("person")))
+        _pair_like_entries(pairing, compared, has_parties=all(names))
+    every = range(len(compared))
+    # Who or what a row is about. A person's name counts for more than the row's place, a summary for less.
+    subject = [at for role in ("person", "lead") for at in every if compared[at].role == role][:1]
+    pairing.pair_equal(every)
+    for changed in (at for at in every if subject and at not in subject):
+        pairing.pair_equal([at for at in every if at != changed])
+    if subject and schema.name_of("person"):
+        pairing.pair_equal(subject)
+    in_place = sorted(
+        (-share, index, former)
+        for index, formers in _neighbours(len(old), len(new), pairing.pairs)
+        for former in formers
+        if 2 * (share := _agreement(old[former], new[index], distinctive)) >= 1
+    )
+    pairing.pair((index, former) for _share, index, former in in_place)
+    if subject:
+        pairing.pair_equal(subject)
+    return pairing.pairs
 
 
-def _pair_like_entries(
-    old: Sequence[Cells], new: Sequence[Cells], fields: Sequence[Field], names: Names, pairs: dict[int, int]
-) -> None:
+def _pair_like_entries(pairing: Pairing, fields: Sequence[Field], *, has_parties: bool) -> None:
     """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
-    every = list(range(len(fields)))
+    every, parties, payee = list(range(len(fields))), len(fields), len(fields) + 1
     voucher = [at for at in every if fields[at].role == "voucher"]
     matter = [at for at in every if fields[at].role in ("date", "lead")]
     said = [at for at in every if at not in voucher]
 
-    def pair_named(columns: list[int], widths: Sequence[int] = (len(Parties()), 1)) -> None:
-        # By all the names, then by the payee. A row without any equals none of the other side.
-        for width in widths if all(names) else ():
-            before, after = (
-                [(*row, "\n".join(own.get(at, ())[:width]).strip() or nobody) for at, row in enumerate(rows)]
-                for rows, own, nobody in zip((old, new), names, ("", " "), strict=True)
-            )
-            _pair_renumbered(before, after, [*said, len(fields)], pairs)
-            _pair_equal(before, after, [*columns, len(fields)], pairs)
+    def pair_groups(columns: list[int], fit: Callable[[list[Row], list[Row]], bool]) -> None:
+        for before, after in pairing.groups(columns):
+            if fit([pairing.old[at][:parties] for at in before], [pairing.new[at][:parties] for at in after]):
+                pairing.pair(zip(after, before, strict=True))
 
-    pair_named(every)
-    pair_named(said)
+    def pair_named(columns: list[int], *named: int) -> None:
+        for name in named if has_parties else ():
+            pair_groups([*said, name], _are_renumbered)
+            pairing.pair_equal([*columns, name])
+
+    pair_named(every, parties, payee)
+    pair_named(said, parties, payee)
     # Where only names changed, the rows stay; else a payee counts for more than an amount.
-    for before, after in _left_by(old, new, matter, pairs):
-        if [old[at] for at in before] == [new[at] for at in after]:
-            pairs.update(zip(after, before, strict=True))
-    pair_named(matter, (1,))
-    _pair_renumbered(old, new, said, pairs)
-    _pair_equal(old, new, every, pairs)
-    left = (
-        {at: row for at, row in enumerate(rows) if at not in taken}
-        for rows, taken in ((old, set(pairs.values())), (new, set(pairs)))
-    )
-    pairs |= edited_in_place(next(left), next(left), matter, voucher, said)
+    pair_groups(matter, eq)
+    pair_named(matter, payee)
+    pair_groups(said, _are_renumbered)
+    pairing.pair_equal(every)
+    pairing.pair_edited(matter, voucher, said)
 
 
-def _pair_renumbered(
-    old: Sequence[Cells], new: Sequence[Cells], said: Sequence[int], pairs: dict[int, int]
-) -> None:
-    """Pair in their order equal rows of which there are as many as before, under other vouchers."""
-    for before, after in _left_by(old, new, said, pairs):
-        if 1 < len(before) == len(after) and {old[at] for at in before} != {new[at] for at in after}:
-            pairs.update(zip(after, before, strict=True))
-
-
-def _left_by(
-    old: Sequence[Cells], new: Sequence[Cells], columns: Sequence[int], pairs: Mapping[int, int]
-) -> list[tuple[list[int], list[int]]]:
-    """Return the old and the new rows left over, in groups that agree in ``columns``."""
-    groups: dict[Cells, tuple[list[int], list[int]]] = {}
-    for side, (rows, taken) in enumerate(((old, set(pairs.values())), (new, set(pairs)))):
-        for index in (at for at in range(len(rows)) if at not in taken):
-            groups.setdefault(tuple(rows[index][at] for at in columns), ([], []))[side].append(index)
-    return list(groups.values())
-
-
-def _matched_rows(
-    old: Sequence[Cells],
-    new: Sequence[Cells],
-    name: int | None,
-    distinctive: Sequence[int],
-    known: Mapping[int, int],
-    *,
-    is_person: bool = False,
-) -> dict[int, int]:
-    """Return the old index of each new row that the old version has, changed or not; some are ``known``.
-
-    ``name`` is the column that says who or what a row is about; ``distinctive`` are the columns in which two
-    different rows seldom agree. A person's name counts for more than the row's place, a summary for less.
-    """
-    pairs = dict(known)
-    columns = range(len(new[0]) if new else 0)
-    _pair_equal(old, new, columns, pairs)
-    if name is not None:
-        for changed in columns:
-            if changed != name:
-                _pair_equal(old, new, [column for column in columns if column != changed], pairs)
-        if is_person:
-            _pair_equal(old, new, [name], pairs)
-    _pair_in_place(old, new, distinctive, pairs)
-    if name is not None:
-        _pair_equal(old, new, [name], pairs)
-    return pairs
-
-
-def _pair_equal(
-    old: Sequence[Cells], new: Sequence[Cells], columns: Sequence[int], pairs: dict[int, int]
-) -> None:
-    """Pair the rows left over that agree in ``columns``; equal rows are taken in their order."""
-    taken = set(pairs.values())
-    waiting: dict[Cells, deque[int]] = {}
-    for index, row in enumerate(old):
-        if index not in taken:
-            waiting.setdefault(tuple(row[column] for column in columns), deque()).append(index)
-    for index, row in enumerate(new):
-        if index not in pairs and (equal := waiting.get(tuple(row[column] for column in columns))):
-            pairs[index] = equal.popleft()
-
-
-def _pair_in_place(
-    old: Sequence[Cells], new: Sequence[Cells], distinctive: Sequence[int], pairs: dict[int, int]
-) -> None:
-    """Pair leftover rows that follow the same row and agree in at least half of the distinctive columns."""
-    taken = set(pairs.values())
-    candidates = [
-        (-share, index, former)
-        for index, formers in _neighbours(len(old), len(new), pairs)
-        for former in formers
-        if 2 * (share := _agreement(old[former], new[index], distinctive)) >= 1
-    ]
-    for _share, index, former in sorted(candidates):
-        if index not in pairs and former not in taken:
-            pairs[index] = former
-            taken.add(former)
+def _are_renumbered(old: list[Row], new: list[Row]) -> bool:
+    """Return whether equal entries are as many as before, under other vouchers."""
+    return 1 < len(old) == len(new) and set(old) != set(new)
 
 
 def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int, list[int]]]:
@@ -195,6 +129,6 @@ def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int
             step += 1
 
 
-def _agreement(one: Cells, other: Cells, columns: Sequence[int]) -> float:
+def _agreement(one: Row, other: Row, columns: Sequence[int]) -> float:
     filled = [column for column in columns if one[column] or other[column]]
     return sum(one[column] == other[column] for column in filled) / len(filled) if filled else 0
