@@ -10,7 +10,6 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from string import ascii_letters
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.checks.arithmetic.totals import Product
 from generator._internal.formats.cells.cell_parser import ParseOptions
@@ -36,8 +35,7 @@ from generator._internal.importer.recognise.filling.fill_gaps import (
     value_from_titles,
 )
 from generator._internal.importer.recognise.filling.group_names import group_as_entity
-from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
-from generator._internal.importer.recognise.filling.short_days import DayGuess, with_whole_days
+from generator._internal.importer.recognise.filling.short_days import complete_dates
 from generator._internal.importer.recognise.identity.other_books import (
     VOID,
     other_body,
@@ -61,13 +59,10 @@ from generator._internal.importer.recognise.layouts.month_sections import ask_ab
 from generator._internal.importer.recognise.layouts.section_labels import with_label_values
 from generator._internal.importer.recognise.layouts.subtotal_names import name_rows_by_totals
 from generator._internal.importer.recognise.meanings.debt_sides import ask_about_tenants, settle_debt_sides
-from generator._internal.importer.recognise.meanings.household_rows import ListRows, ask_about_households
-from generator._internal.importer.recognise.meanings.minus_payments import (
-    with_plain_payments,
-    with_signed_balances,
-)
-from generator._internal.importer.recognise.meanings.red_figures import meant_figures
-from generator._internal.importer.recognise.meanings.unread_remarks import unread_remarks
+from generator._internal.importer.recognise.meanings.household_rows import ask_about_households
+from generator._internal.importer.recognise.meanings.minus_payments import normalise_signs
+from generator._internal.importer.recognise.meanings.red_figures import read_red_figures
+from generator._internal.importer.recognise.meanings.remark_meanings import note_unread_remarks
 from generator._internal.importer.recognise.parsed_table import (
     NoDraftError,
     ParsedTable,
@@ -79,11 +74,22 @@ from generator._internal.importer.recognise.rows.row_records import Record, Tabl
 from generator._internal.importer.recognise.rows.sheet_reader import read_sheet_table
 from generator._internal.importer.recognise.rows.stated_figures import opening_in
 from generator._internal.importer.recognise.split_tables import SheetTable, is_export
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import LEDGER
+
+# A step takes a TableReading, may change it, and yields its findings. Cells come first, then their records.
+CELL_STEPS = (complete_dates, normalise_signs, read_red_figures)
+RECORD_STEPS = (
+    ask_about_months,
+    ask_about_households,
+    note_unread_remarks,
+    settle_debt_sides,
+    ask_about_tenants,
+)
 
 
 @dataclass(slots=True)
@@ -105,26 +111,10 @@ def draft_table(
     result: RecognisedWorkbook,
 ) -> None:
     """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError."""
-    county_index, given_identity, first = sheet.context.directory, sheet.asked, tables[0]
     name, slug = location
-    latest = county_index.items[name][-1]
-    titles = table.titles or first.titles
-    if table is not first and not any(
-        mention.spans or mention.parts or mention.years for mention in map(date_mentions_in, titles)
-    ):
-        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
-    name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
-    years = [] if table is first else years_in(first.titles)
-    if years:
-        # Later tables take only the year from the first table's titles.
-        name_dates = [DateMentions(years=tuple(years))]
-    time = time_of(latest, given_identity, [date_mentions_in(text) for text in titles], name_dates)
-    item = latest if time.period is None else county_index.governing(name, time.period)
-    if item is None:
-        assert time.period is not None
-        raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
-    labels = (grid.name, sheet.stem, *given_identity.folders)
-    if VOID in grid.name and not (given_identity.sheet or grid.is_text_file):
+    labels = (grid.name, sheet.stem, *sheet.asked.folders)
+    item, time, titles = _identify(sheet, table, tables[0], grid, name)
+    if VOID in grid.name and not (sheet.asked.sheet or grid.is_text_file):
         raise UnidentifiedTableError("sheet-other-book", book=VOID)
     if book := other_book(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-book", book=book)
@@ -133,7 +123,7 @@ def draft_table(
     if word := other_list(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-list", word=word)
     require_kind(item, time)
-    village, village_error = _village_of_table(sheet, table, first, grid)
+    village, village_error = _village_of_table(sheet, table, tables[0], grid)
     confirmed = sheet.context.confirmed(village, name)
     vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
@@ -174,18 +164,12 @@ def draft_table(
     ]
     constants = {**confirmed.constants, **account}
     filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
-    span = (time.period.start, time.period.end) if time.period else time.span
     filled = without_ditto_marks(filled, table.rows, plan.blocks)
-    if span is not None:
-        guesses: list[DayGuess] = []
-        filled = with_whole_days(filled, table.rows, plan.blocks, span, guesses)
-        plan.findings += (guess.finding(reporter) for guess in guesses)
-    if item.has_check(RunningBalance):
-        filled, minus_findings = with_plain_payments(filled, table.rows, plan.blocks, reporter)
-        filled = with_signed_balances(filled, table.rows, plan.blocks, (*titles, *table.heading.texts))
-        plan.findings += minus_findings
-    filled, sign_findings = meant_figures(filled, table.rows, plan.blocks, reporter)
-    plan.findings += sign_findings
+    reading = TableReading(
+        grid, filled, table, titles, item, time.period, slug, plan, setting, reporter, options.keeps_plain
+    )
+    for cell_step in CELL_STEPS:
+        plan.findings += cell_step(reading)
     last_closings = closings_before(result.drafts, sheet.context.closings)
 
     def closings_for(records: Sequence[Record]) -> Mapping[tuple[str, ...], Decimal]:
@@ -194,59 +178,67 @@ def draft_table(
 
     headings = frozenset(map(normalise_label, confirmed.columns))
     answers = RowAnswers(answered_rows, sheet.context.answers(village, item.name), headings)
-    table_rows = read_sheet_table(
-        filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
+    reading.rows = table_rows = read_sheet_table(
+        reading.filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
     )
     dispositions = _cell_dispositions(grid, all_rows, plan, table_rows)
     result.dispositions += dispositions
     table_rows.findings += without_disposition(dispositions, table_rows.findings, reporter)
-    list_rows = ListRows(grid, table.heading.labels, plan, table_rows.records, setting.answered, reporter)
-    name_rows_by_totals(list_rows, table_rows, item, setting)
-    closings = closings_for(table_rows.records)
-    earlier: Sequence[Mapping[str, str]] = ()
-    is_unclassified = False
-    if village is not None and (period := time.period or first_period(table_rows.records, item)):
-        earlier = sheet.context.earlier(village, item, period)
-        is_unclassified = sheet.context.is_unclassified(village, item, period)
-    heading = table.heading.row + table.heading.depth - 1
-    opening = table_rows.opening
-    sources = CategorySources(filled, table, sheet.context.answers(village, item.name), is_unclassified)
-    defaults = sheet.context.usual(village, item.name)
-    names_books = village is None or sheet.context.names_books(village, item)
+    name_rows_by_totals(reading)
+    context, heading = sheet.context, table.heading.row + table.heading.depth - 1
+    closings, opening, is_unclassified = closings_for(reading.records), table_rows.opening, False
+    if village is not None and (period := time.period or first_period(reading.records, item)):
+        reading.earlier = context.earlier(village, item, period)
+        is_unclassified = context.is_unclassified(village, item, period)
+    sources = CategorySources(reading.filled, table, context.answers(village, item.name), is_unclassified)
+    defaults = context.usual(village, item.name)
+    names_books = village is None or context.names_books(village, item)
     surroundings = Surroundings(
-        nearby_texts, closings, opening, earlier, sources, defaults, confirmed.constants, names_books
+        nearby_texts, closings, opening, reading.earlier, sources, defaults, confirmed.constants, names_books
     )
     fill_gaps(table_rows, plan, item, surroundings, options.spellings, heading, reporter)
-    list_rows = replace(list_rows, records=table_rows.records)
-    if time.period is None and item.has_check(RunningBalance):
-        date_findings = list(days_turning_back(grid, table_rows.records, plan, item, reporter))
-        table_rows.findings += date_findings or ask_about_months(list_rows, table_rows.dividers, item)
-    if not options.keeps_plain:  # the rows of our own export are records already
-        table_rows.findings += ask_about_households(list_rows, item.schema, slug)
-        table_rows.findings += unread_remarks(list_rows, item, earlier)
-    table_rows.findings += settle_debt_sides(list_rows, item.schema, titles, village.name if village else "")
-    table_rows.findings += ask_about_tenants(
-        list_rows, village.name if village and not options.keeps_plain else ""
-    )
+    for record_step in RECORD_STEPS:
+        table_rows.findings += record_step(reading)
     if parties:
-        table_rows.records = list(with_parties(table_rows.records, grid, plan, parties, item.schema))
-    table_context = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
+        table_rows.records = list(with_parties(reading, parties))
+    origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
     try:
-        result.drafts.extend(
-            drafts_of(
-                table_rows,
-                plan,
-                table_context,
-                county_index,
-                given_identity,
-                reporter,
-                sheet.context.earlier,
-                sheet.context.referred,
-            )
+        result.drafts += drafts_of(
+            table_rows,
+            plan,
+            origin,
+            context.directory,
+            sheet.asked,
+            reporter,
+            context.earlier,
+            context.referred,
         )
     except NoDraftError as nothing:
         result.findings.extend(nothing.findings)
         result.skipped.extend(nothing.skipped)
+
+
+def _identify(
+    sheet: SheetContext, table: SheetTable, first: SheetTable, grid: Grid, name: str
+) -> tuple[DisclosureItem, TableTime, Sequence[str]]:
+    """Return the version of the item ``name`` that governs a table, its time, and the titles that apply."""
+    latest = sheet.context.directory.items[name][-1]
+    titles = table.titles or first.titles
+    if table is not first and not any(
+        mention.spans or mention.parts or mention.years for mention in map(date_mentions_in, titles)
+    ):
+        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
+    name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
+    years = [] if table is first else years_in(first.titles)
+    if years:
+        # Later tables take only the year from the first table's titles.
+        name_dates = [DateMentions(years=tuple(years))]
+    time = time_of(latest, sheet.asked, [date_mentions_in(text) for text in titles], name_dates)
+    item = latest if time.period is None else sheet.context.directory.governing(name, time.period)
+    if item is None:
+        assert time.period is not None
+        raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
+    return item, time, titles
 
 
 def _account_in_titles(

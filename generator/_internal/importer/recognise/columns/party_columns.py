@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
 from generator._internal.formats.cells.grid import Grid, column_name
@@ -11,8 +11,8 @@ from generator._internal.importer.recognise.columns.column_plan import ColumnPla
 from generator._internal.importer.recognise.filling.ditto_marks import DITTO_MARKS
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
-from generator._internal.model.item import TableSchema
 from generator._internal.records.party_file import (
     PAYEE,
     PAYER,
@@ -44,10 +44,9 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
     return {column: party for (_rank, party), column in found}
 
 
-def with_parties(
-    records: Sequence[Record], grid: Grid, plan: ColumnPlan, columns: dict[int, int], schema: TableSchema
-) -> Iterator[Record]:
+def with_parties(reading: TableReading, columns: dict[int, int]) -> Iterator[Record]:
     """Yield each record with its parties; merged cells and ditto marks repeat the name above."""
+    grid = reading.grid
     names: dict[int, list[str]] = {}
     for column in columns:
         merged = {row for m in grid.merges if m.left == column for row in range(m.top + 1, m.bottom + 1)}
@@ -58,10 +57,10 @@ def with_parties(
             if text and not is_repeated:
                 above = "" if party_headed(text) else party_name(text)
             names[column].append(above if text or is_repeated else "")
-    for record in records:
-        block, parties = plan.blocks[record.block], dict[int, list[str]]()
+    for record in reading.records:
+        block, parties = reading.plan.blocks[record.block], dict[int, list[str]]()
         # The other party of an income is who paid it: its 收款人 is the village's own cashier.
-        is_income = bool(record.cells.get(schema.name_of("income") or ""))
+        is_income = bool(record.cells.get(reading.item.schema.name_of("income") or ""))
         for column, party in columns.items():
             if block.first <= column <= block.last and 0 <= record.row < len(grid.rows):
                 is_ours = party == (PAYEE if is_income else PAYER)

@@ -85,25 +85,25 @@ def fill_gaps(
         return
     missing = {column.name: column for column in plan.added.values()}
     positions = {column.name: index for index, column in reversed(plan.added.items())}
-    records = reading.records
+    records, gaps = reading.records, _Gaps(reading, missing, item, around, spellings, reporter)
     if item.has_check(RunningBalance):
         put_in_order(reading, plan, item, reporter)
     account = missing.get(item.schema.name_of("account") or "") if item.has_check(RunningBalance) else None
     is_assumed = account is not None and not any(record.cells[account.name] for record in records)
-    if not _opening_matches_one_account(records, item, around):
-        _fill_saved_defaults(reading, missing, around, spellings, reporter)
-    _fill_series(records, missing, item, around, spellings, reporter, reading)
-    _fill_saved_defaults(reading, missing, around, spellings, reporter)
+    if not gaps.opening_matches_one_account():
+        gaps.fill_saved_defaults()
+    gaps.fill_series()
+    gaps.fill_saved_defaults()
     if account is not None and is_assumed and not is_one_book(reading, item):
-        _apply_named_accounts(reading, plan, item, account, around, spellings, reporter)
+        gaps.apply_named_accounts(account, plan)
     if not around.names_books:
-        _fill_unnamed_book(records, item, around, spellings)
+        gaps.fill_unnamed_book()
     for column in missing.values():
         if column.role in ("entity", "category") and not item.has_check(RunningBalance):
-            _fill_constant(records, column, around, spellings, reporter, reading)
+            gaps.fill_constant(column)
     group = item.schema.name_of("group") if item.schema.name_of("person") else None
     if group and not any(r.cells[group] for r in records) and (word := group_in_titles(around.texts)):
-        _fill(records, group, word, _("标题"), reporter, reading)
+        gaps.fill(records, group, word, _("标题"))
     fill_categories(reading, plan.blocks, item, around.sources, spellings, reporter)
     on_sheet = {column.field.name for block in plan.blocks for column in block.columns} - set(missing)
     reading.findings += [
@@ -118,178 +118,149 @@ def fill_gaps(
     undecided = series_columns(item) if computed and (records[0].row + 1, computed) in error_cells else ()
     for name in missing:
         if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
-            message_args = {"column": name}
             reading.findings.append(
-                reporter.finding("sheet-column-missing", heading, positions[name], under=name, **message_args)
+                reporter.finding("sheet-column-missing", heading, positions[name], under=name, column=name)
             )
 
 
-def _fill_unnamed_book(
-    records: Sequence[Record], item: DisclosureItem, around: Surroundings, spellings: Spellings
-) -> None:
-    """Give a single book the schema's default for the entity or the account that nothing names."""
-    for at, name in enumerate(series_columns(item) if _count_openings(records, item) <= 1 else ()):
-        column = item.schema.field_named(name)
-        is_named = (
-            any(series[at] != column.default for series in around.closings)
-            or any(record.cells[name] for record in records)
-            or accounts_in_titles(around.texts, account_words(column, spellings))
-        )
-        for record in () if is_named else records:
-            record.cells[name] = column.default
+@dataclass(frozen=True, slots=True)
+class _Gaps:
+    """The ``missing`` columns of one table, and what they can be filled from."""
 
+    reading: TableRows
+    missing: Mapping[str, Field]
+    item: DisclosureItem
+    around: Surroundings
+    spellings: Spellings
+    reporter: FindingFactory
 
-def _opening_matches_one_account(
-    records: Sequence[Record], item: DisclosureItem, around: Surroundings
-) -> bool:
-    """Return whether the opening balance is the closing balance of exactly one account."""
-    opening = _opening_amount(records, item) or around.opening
-    return bool(opening) and sum(closing == opening for closing in around.closings.values()) == 1
+    def fill_unnamed_book(self) -> None:
+        """Give a single book the schema's default for the entity or the account that nothing names."""
+        for at, name in enumerate(
+            series_columns(self.item) if _count_openings(self.reading.records, self.item) <= 1 else ()
+        ):
+            column = self.item.schema.field_named(name)
+            is_named = (
+                any(series[at] != column.default for series in self.around.closings)
+                or any(record.cells[name] for record in self.reading.records)
+                or accounts_in_titles(self.around.texts, account_words(column, self.spellings))
+            )
+            for record in () if is_named else self.reading.records:
+                record.cells[name] = column.default
 
+    def opening_matches_one_account(self) -> bool:
+        """Return whether the opening balance is the closing balance of exactly one account."""
+        opening = _opening_amount(self.reading.records, self.item) or self.around.opening
+        return bool(opening) and sum(closing == opening for closing in self.around.closings.values()) == 1
 
-def _apply_named_accounts(
-    reading: TableRows,
-    plan: ColumnPlan,
-    item: DisclosureItem,
-    column: Field,
-    around: Surroundings,
-    spellings: Spellings,
-    reporter: FindingFactory,
-) -> None:
-    """Replace an account assumed from earlier months by those that the rows name; where in doubt, by none."""
-    name, words, grid = column.name, account_words(column, spellings), around.sources.grid
-    assumed = reading.records[0].cells[name]
-    in_rows = accounts_in_rows(reading.records, grid, plan.blocks, words) if grid else []
-    rows = list(zip(reading.records, in_rows, strict=False))
-    named = [word for record, word in rows if word or not record.is_opening]
-    opening_matches = _opening_matches_one_account(reading.records, item, around)
-    from_titles = set() if opening_matches else accounts_in_titles(around.texts, words)
-    if {*named, *from_titles} <= {"", assumed} or not (assumed or all(named)):
-        return
-    # Where only the exceptions are marked, the other rows are of the usual account.
-    fallback = assumed if any(named) and assumed not in named else ""
-    if not (fallback and not all(named)):
-        reading.findings[:] = [
-            finding
-            for finding in reading.findings
-            if (finding.finding.code, finding.finding.place.column) != ("sheet-column-filled", name)
+    def apply_named_accounts(self, column: Field, plan: ColumnPlan) -> None:
+        """Replace an account assumed from earlier months by those that the rows name; in doubt, by none."""
+        name, words, grid = column.name, account_words(column, self.spellings), self.around.sources.grid
+        assumed = self.reading.records[0].cells[name]
+        in_rows = accounts_in_rows(self.reading.records, grid, plan.blocks, words) if grid else []
+        rows = list(zip(self.reading.records, in_rows, strict=False))
+        named = [word for record, word in rows if word or not record.is_opening]
+        opening_matches = self.opening_matches_one_account()
+        from_titles = set() if opening_matches else accounts_in_titles(self.around.texts, words)
+        if {*named, *from_titles} <= {"", assumed} or not (assumed or all(named)):
+            return
+        # Where only the exceptions are marked, the other rows are of the usual account.
+        fallback = assumed if any(named) and assumed not in named else ""
+        if not (fallback and not all(named)):
+            self.reading.findings[:] = [
+                finding
+                for finding in self.reading.findings
+                if (finding.finding.code, finding.finding.place.column) != ("sheet-column-filled", name)
+            ]
+        for record in self.reading.records:
+            record.cells[name] = assumed if record.is_opening and opening_matches and any(named) else fallback
+        for word in sorted(set(named) - {""}):
+            matching = [record for record, stated in rows if stated == word]
+            self.fill(matching, name, word, _("各行写的"))
+
+    def fill_saved_defaults(self) -> None:
+        """Fill the columns that the clerk answered for earlier sheets, unless this one's titles say more."""
+        answers = self.around.sources.answers
+        for name, column in self.missing.items():
+            from_titles, topic = self._titled(column), f"{_TITLES}{name}"
+            stated = {record.cells[name] for record in self.reading.records}
+            if (
+                from_titles
+                and len(stated) == 1
+                and name in self.around.given
+                and stated.isdisjoint(("", from_titles))
+            ):
+                # A title may name the committee that posts the collective's ledger, and will again.
+                answers.learn(topic, from_titles, *stated)
+            if name not in self.around.usual or "" not in stated:
+                continue
+            default = read_cell(
+                text_cell(self.around.usual[name]), column, ParseOptions(spellings=self.spellings)
+            )
+            word = from_titles if from_titles and answers.answer(topic, from_titles) != default else default
+            if isinstance(word, str):
+                empty = [record for record in self.reading.records if not record.cells[name]]
+                self.fill(empty, name, word, _("标题") if word == from_titles else _("上次的回答"))
+
+    def fill_series(self) -> None:
+        """Fill in the entity and the account, from the balance brought forward or from the titles."""
+        records = self.reading.records
+        names = series_columns(self.item)
+        empty = [name for name in names if name in self.missing and not any(r.cells[name] for r in records)]
+        if not empty:
+            return
+        stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
+        fitting = [
+            series
+            for series in self.around.closings
+            if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
         ]
-    for record in reading.records:
-        record.cells[name] = assumed if record.is_opening and opening_matches and any(named) else fallback
-    for word in sorted(set(named) - {""}):
-        matching = [record for record, stated in rows if stated == word]
-        _fill(matching, name, word, _("各行写的"), reporter, reading)
-
-
-def _fill_saved_defaults(
-    reading: TableRows,
-    missing: Mapping[str, Field],
-    around: Surroundings,
-    spellings: Spellings,
-    reporter: FindingFactory,
-) -> None:
-    """Fill the columns that the clerk answered for earlier sheets, unless this one's titles say more."""
-    answers = around.sources.answers
-    for name, column in missing.items():
-        from_titles, topic = value_from_titles(column, around.texts, spellings), f"{_TITLES}{name}"
-        stated = {record.cells[name] for record in reading.records}
-        if from_titles and len(stated) == 1 and name in around.given and stated.isdisjoint(("", from_titles)):
-            # A title may name the committee that posts the collective's ledger, and will again.
-            answers.learn(topic, from_titles, *stated)
-        if name not in around.usual or "" not in stated:
-            continue
-        default = read_cell(text_cell(around.usual[name]), column, ParseOptions(spellings=spellings))
-        word = from_titles if from_titles and answers.answer(topic, from_titles) != default else default
-        if isinstance(word, str):
-            empty = [record for record in reading.records if not record.cells[name]]
-            _fill(empty, name, word, _("标题") if word == from_titles else _("上次的回答"), reporter, reading)
-
-
-def _fill_series(
-    records: Sequence[Record],
-    missing: Mapping[str, Field],
-    item: DisclosureItem,
-    around: Surroundings,
-    spellings: Spellings,
-    reporter: FindingFactory,
-    reading: TableRows,
-) -> None:
-    """Fill in the entity and the account, from the balance brought forward or from the titles."""
-    names = series_columns(item)
-    empty = [name for name in names if name in missing and not any(r.cells[name] for r in records)]
-    if not empty:
-        return
-    stated = {name: {r.cells[name] for r in records} for name in names if name not in empty}
-    fitting = [
-        series
-        for series in around.closings
-        if all(stated.get(name, {word}) == {word} for name, word in zip(names, series, strict=True))
-    ]
-    distinct = {tuple(record.cells[name] for name in stated) for record in records}
-    if _count_openings(records, item) > len(distinct):
-        return  # several accounts in one table: only a column or a label can tell them apart
-    opening = _opening_amount(records, item)
-    opening = around.opening if opening is None else opening
-    exact = [series for series in fitting if opening and around.closings[series] == opening]
-    if any(value_from_titles(missing[name], around.texts, spellings) == OF_A_GROUP for name in empty):
-        # The committee posts the collective's ledger under its own name, but never under a group's.
-        fitting = [series for series in fitting if OF_A_GROUP in series]
-    if len(exact) == 1 or (len(fitting) == 1 and opening is None):
-        found = dict(zip(names, (exact or fitting)[0], strict=True))
+        distinct = {tuple(record.cells[name] for name in stated) for record in records}
+        if _count_openings(records, self.item) > len(distinct):
+            return  # several accounts in one table: only a column or a label can tell them apart
+        opening = _opening_amount(records, self.item)
+        opening = self.around.opening if opening is None else opening
+        exact = [series for series in fitting if opening and self.around.closings[series] == opening]
+        if any(self._titled(self.missing[name]) == OF_A_GROUP for name in empty):
+            # The committee posts the collective's ledger under its own name, but never under a group's.
+            fitting = [series for series in fitting if OF_A_GROUP in series]
+        if len(exact) == 1 or (len(fitting) == 1 and opening is None):
+            found = dict(zip(names, (exact or fitting)[0], strict=True))
+            for name in empty:
+                if found[name] != self.missing[name].default:
+                    self.fill(records, name, found[name], _("上期的余额"))
+                else:
+                    for record in records:
+                        record.cells[name] = found[name]
+            return
         for name in empty:
-            if found[name] != missing[name].default:
-                _fill(records, name, found[name], _("上期的余额"), reporter, reading)
-            else:
-                for record in records:
-                    record.cells[name] = found[name]
-        return
-    for name in empty:
-        word = value_from_titles(missing[name], around.texts, spellings)
-        if word:
-            _fill(records, name, word, _("标题"), reporter, reading)
+            word = self._titled(self.missing[name])
+            if word:
+                self.fill(records, name, word, _("标题"))
 
+    def fill_constant(self, column: Field) -> None:
+        """Fill a missing column with one value, taken from the titles or from the earlier tables."""
+        name = column.name
+        if any(record.cells[name] for record in self.reading.records):
+            return
+        before = {row.get(name, "") for row in self.around.earlier}
+        if word := self._titled(column) or kind_by_side(column, self.around.texts):
+            if not leaves_side_open(word, self.around.texts):
+                self.fill(self.reading.records, name, word, _("标题"))
+        elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
+            self.fill(self.reading.records, name, word, _("上期的表"))
 
-def _fill_constant(
-    records: Sequence[Record],
-    column: Field,
-    around: Surroundings,
-    spellings: Spellings,
-    reporter: FindingFactory,
-    reading: TableRows,
-) -> None:
-    """Fill a missing column with one value, taken from the titles or from the earlier tables."""
-    name = column.name
-    if any(record.cells[name] for record in records):
-        return
-    before = {row.get(name, "") for row in around.earlier}
-    if word := value_from_titles(column, around.texts, spellings) or kind_by_side(column, around.texts):
-        if not leaves_side_open(word, around.texts):
-            _fill(records, name, word, _("标题"), reporter, reading)
-    elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
-        _fill(records, name, word, _("上期的表"), reporter, reading)
-
-
-def _fill(
-    records: Sequence[Record],
-    name: str,
-    word: str,
-    source: str,
-    reporter: FindingFactory,
-    reading: TableRows,
-) -> None:
-    for record in records:
-        record.cells[name] = word
-    message_args = {"column": name, "source": source, "value": word}
-    reading.findings.append(
-        reporter.finding(
-            "sheet-column-filled", None, _added_index(records[0], name), under=name, **message_args
+    def fill(self, records: Sequence[Record], name: str, word: str, source: str) -> None:
+        for record in records:
+            record.cells[name] = word
+        index = next((index for index, added in records[0].added.items() if added == name), None)
+        facts = {"column": name, "source": source, "value": word}
+        self.reading.findings.append(
+            self.reporter.finding("sheet-column-filled", None, index, under=name, **facts)
         )
-    )
 
-
-def _added_index(record: Record, name: str) -> int | None:
-    """Return the index of the added column ``name``, or None if the sheet has that column itself."""
-    return next((index for index, added in record.added.items() if added == name), None)
+    def _titled(self, column: Field) -> str:
+        return value_from_titles(column, self.around.texts, self.spellings)
 
 
 def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:

@@ -5,16 +5,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from datetime import date
 from itertools import pairwise
 
-from generator._internal.formats.cells.grid import Grid
 from generator._internal.importer.cell_findings import CellFinding, FindingFactory
 from generator._internal.importer.recognise.columns.header_rows import BY_CAPTION
 from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 
@@ -54,12 +54,11 @@ def put_in_order(
                 record.cells[serial.name] = ""
 
 
-def days_turning_back(
-    grid: Grid, records: Sequence[Record], plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
-) -> Iterator[CellFinding]:
+def days_turning_back(reading: TableReading) -> Iterator[CellFinding]:
     """Yield a finding at the first date that jumps so far back that a new month or year seems omitted."""
+    item, plan = reading.item, reading.plan
     day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
-    entries = [record for record in records if record.cells.get(day) and not record.is_opening]
+    entries = [record for record in reading.records if record.cells.get(day) and not record.is_opening]
     names = series_columns(item)
     side_changes = sum(
         bool(first.cells.get(income)) != bool(other.cells.get(income)) for first, other in pairwise(entries)
@@ -73,14 +72,14 @@ def days_turning_back(
         before, after = (date.fromisoformat(record.cells[day]) for record in (first, other))
         is_run = other.has_balance or bool(first.cells.get(income)) == bool(other.cells.get(income))
         split = plan.blocks[other.block].split_date
-        lacks_month = split is not None and grid.rows[other.row][split.month].is_blank
+        lacks_month = split is not None and reading.grid.rows[other.row][split.month].is_blank
         # Where income and expense are listed apart, the days begin anew once.
         if (is_run or side_changes > 1) and (before - after).days > (
             _MAX_DAYS_BACK_NO_MONTH if lacks_month else _MAX_DAYS_BACK
         ):
             column = plan.blocks[other.block].column_of(day)
             index = split.day if split else column.index if column else None
-            yield reporter.finding(
+            yield reading.reporter.finding(
                 "sheet-days-turn-back", other.row, index, under=day, before=before, after=after
             )
             return

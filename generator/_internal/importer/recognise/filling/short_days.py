@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import NamedTuple
 
 from generator._internal.formats.cells.date_parser import STOPS, read_day
-from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
+from generator._internal.formats.cells.grid import Cell, Kind, day_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
-from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -21,37 +20,11 @@ _TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 
-class DayGuess(NamedTuple):
-    """A cell whose ``text``, such as 9.3, was taken for a ``day`` with a zero more: the 30th."""
-
-    row: int
-    column: int
-    field: str
-    text: str
-    day: date
-
-    def finding(self, reporter: FindingFactory) -> CellFinding:
-        """Return the warning that only the order of the rows says so."""
-        facts = {
-            "value": self.text,
-            "month": self.day.month,
-            "day": self.day.day,
-            "other": str(self.day.day // 10),
-        }
-        return reporter.finding("sheet-day-guessed", self.row, self.column, under=self.field, **facts)
-
-
-def with_whole_days(
-    grid: Grid,
-    rows: Sequence[int],
-    blocks: Sequence[TableBlock],
-    span: tuple[date, date],
-    guesses: list[DayGuess] | None = None,
-) -> Grid:
-    """Return ``grid`` with the short dates completed that are unambiguous within ``span``.
-
-    Those that needed a zero are added to ``guesses``.
-    """
+def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
+    """Complete the dates that have one meaning in the table's time; warn where 9.3 became the 30th."""
+    grid, rows, blocks = reading.filled, reading.table.rows, reading.plan.blocks
+    if (span := reading.setting.span) is None:
+        return
     changed: dict[tuple[int, int], Cell] = {}
     for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
         index = column.index
@@ -61,9 +34,12 @@ def with_whole_days(
         for row, day, option in zip(rows, _choose_days([*map(list, options)], span), options, strict=True):
             if day is not None and grid.rows[row][index].day is None:
                 changed[row, index] = day_cell(day)
-                if option[day] and guesses is not None:
-                    guesses.append(DayGuess(row, index, column.field.name, option[day], day))
-    return grid.with_cells(changed)
+                if text := option[day]:
+                    facts = {"value": text, "month": day.month, "day": day.day, "other": str(day.day // 10)}
+                    yield reading.reporter.finding(
+                        "sheet-day-guessed", row, index, under=column.field.name, **facts
+                    )
+    reading.filled = grid.with_cells(changed)
 
 
 def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> Iterator[tuple[date, str]]:

@@ -11,14 +11,15 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
 from generator._internal.importer.recognise.last_balances import series_columns
-from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.rows.row_records import Divider, Record
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
-from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
 _THIS_MONTH = lazy_regex("[本当]月|^月[计结]")
@@ -41,30 +42,35 @@ class _DatedEntry:
 _Misplaced = tuple[_DatedEntry, int]
 
 
-def ask_about_months(rows: ListRows, dividers: Sequence[Divider], item: DisclosureItem) -> list[CellFinding]:
+def ask_about_months(reading: TableReading) -> list[CellFinding]:
     """Return a question for each transaction whose date is in another month than the sheet lists it in."""
+    item = reading.item
+    if reading.period is not None or not item.has_check(RunningBalance):
+        return []
+    if turning_back := list(days_turning_back(reading)):
+        return turning_back
     day, income = item.schema.name_of("date") or "", item.schema.name_of("income") or ""
     names = series_columns(item)
     found: list[_Misplaced] = []
-    for number in range(len(rows.plan.blocks)):
+    for number in range(len(reading.plan.blocks)):
         entries = [
             _DatedEntry(
                 r, r.cells[day][:7], (r.village, *(r.cells[n] for n in names)), bool(r.cells.get(income))
             )
-            for r in sorted(rows.records, key=lambda record: record.row)
+            for r in sorted(reading.records, key=lambda record: record.row)
             if r.block == number and r.cells.get(day) and not r.is_opening
         ]
-        block_dividers = [divider for divider in dividers if divider.block == number]
+        block_dividers = [divider for divider in reading.rows.dividers if divider.block == number]
         found += [
-            *_against_columns(rows, entries),
+            *_against_columns(reading, entries),
             *_against_totals(entries, block_dividers),
         ] or _across_dividers(entries, block_dividers)
     questions: dict[_DatedEntry, CellFinding] = {}
     for entry, row in found:
-        if entry.record.row not in rows.answered and entry not in questions:
+        if entry.record.row not in reading.answered and entry not in questions:
             source = _("这一行写的月份") if row == entry.record.row else _("第 {line} 行的合计或结余")
             message_args = {"month": int(entry.month[5:]), "source": source.format(line=row + 1)}
-            questions[entry] = rows.ask("sheet-month-differs", entry.record, day, **message_args)
+            questions[entry] = reading.ask("sheet-month-differs", entry.record, day, **message_args)
     return list(questions.values())
 
 
@@ -78,12 +84,12 @@ def _month_in(text: str) -> int | None:
     return months.pop() if len(months) == 1 else None
 
 
-def _against_columns(rows: ListRows, entries: Sequence[_DatedEntry]) -> Iterator[_Misplaced]:
+def _against_columns(reading: TableReading, entries: Sequence[_DatedEntry]) -> Iterator[_Misplaced]:
     """Yield the entries whose own row names another month: 会计期间, or 月 without 日."""
     for entry in entries:
-        split = rows.plan.blocks[entry.record.block].split_date
-        texts = list(rows.texts(entry.record, _MONTH_HEADING).values())
-        texts += [normalise_label(rows.grid.rows[entry.record.row][split.month].text)] if split else []
+        split = reading.plan.blocks[entry.record.block].split_date
+        texts = list(reading.texts(entry.record, _MONTH_HEADING).values())
+        texts += [normalise_label(reading.grid.rows[entry.record.row][split.month].text)] if split else []
         if any(text and _month_in(text) not in (None, int(entry.month[5:])) for text in texts):
             yield entry, entry.record.row
 

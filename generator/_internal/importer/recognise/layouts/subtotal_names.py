@@ -1,7 +1,4 @@
-"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums.
-
-``reading`` holds the parsed rows of the table, ``rows`` the same records with their sheet.
-"""
+"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums."""
 
 from __future__ import annotations
 
@@ -12,32 +9,26 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import without_sum_words
 from generator._internal.importer.cell_findings import CellFinding, answer_address
-from generator._internal.importer.recognise.columns.column_plan import TableSetting
 from generator._internal.importer.recognise.filling.group_names import is_place_name
 from generator._internal.importer.recognise.layouts.section_labels import SIDES, VILLAGE, named_by
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
-from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.meanings.open_meanings import says_unpaid
-from generator._internal.importer.recognise.rows.row_records import Subtotal, TableRows
+from generator._internal.importer.recognise.rows.row_records import Subtotal
 from generator._internal.importer.recognise.split_tables import whole_row_text
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
-from generator._internal.model.item import DisclosureItem
 
 
-def name_rows_by_totals(
-    rows: ListRows, reading: TableRows, item: DisclosureItem, setting: TableSetting
-) -> None:
+def name_rows_by_totals(reading: TableReading) -> None:
     """Copy the value in each subtotal's label to its rows; ask the clerk if a heading contradicts it."""
-    _SubtotalLabels(rows, reading, item, setting).apply()
+    _SubtotalLabels(reading).apply()
 
 
 class _SubtotalLabels:
     """The records of a table, and the values that they had before any total named them."""
 
-    def __init__(
-        self, rows: ListRows, reading: TableRows, item: DisclosureItem, setting: TableSetting
-    ) -> None:
-        self._rows, self._reading, self._item, self._setting = rows, reading, item, setting
+    def __init__(self, reading: TableReading) -> None:
+        self._reading, self._item, self._setting = reading, reading.item, reading.setting
         self._records = reading.records
         self._index_by_position = {
             (record.row, record.block): index for index, record in enumerate(self._records)
@@ -48,13 +39,13 @@ class _SubtotalLabels:
     def apply(self) -> None:
         """Take the smallest totals first: 应收款小计 says more than the 债权合计 around it."""
         ends = []
-        for total in sorted(self._reading.subtotals, key=lambda total: len(total.rows)):
+        for total in sorted(self._reading.rows.subtotals, key=lambda total: len(total.rows)):
             indexes, words = self._indexes_of(total), total.name
             if not indexes:
                 continue
             name, value = self._field_and_value(words)
             if name is None:
-                self._reading.findings += self._report_unread(total, indexes, words)
+                self._reading.rows.findings += self._report_unread(total, indexes, words)
             elif (
                 not any(self._has_explicit_value(index, name) for index in indexes) or value in SIDES.values()
             ):
@@ -87,18 +78,18 @@ class _SubtotalLabels:
     def _has_explicit_value(self, index: int, name: str) -> bool:
         """Return whether a row has the value in a cell of its own, which outranks any label."""
         record = self._records[index]
-        block = self._rows.plan.blocks[record.block]
+        block = self._reading.plan.blocks[record.block]
         if name == VILLAGE:
             return block.village_column is not None
         column = block.column_of(name)
         is_on_sheet = column is not None and column.index <= block.last
-        return bool(column and is_on_sheet and not self._rows.grid.rows[record.row][column.index].is_blank)
+        return bool(column and is_on_sheet and not self._reading.grid.rows[record.row][column.index].is_blank)
 
     def _original_values(self, name: str) -> list[str]:
         """Return each record's value by the titles, headings and rows above it."""
         if name not in self._originals:
             village_name = self._setting.village.name if self._setting.village else ""
-            villages = self._rows.plan.villages
+            villages = self._reading.plan.villages
             self._originals[name] = [
                 villages.get(record.row, village_name) if name == VILLAGE else record.cells[name]
                 for record in self._records
@@ -121,12 +112,12 @@ class _SubtotalLabels:
             self._assigned.add((index, name))
             if name == VILLAGE:
                 if not is_kept and not self._agree(name, before[index], value):
-                    self._rows.plan.villages[record.row] = value
+                    self._reading.plan.villages[record.row] = value
                     self._records[index] = replace(record, village=value)
                 continue
             # Whether a kind is on the side that its total names is checked against the headings' sides.
-            label_values = self._rows.plan.label_values.setdefault(
-                (record.row, self._rows.plan.blocks[record.block].first), {}
+            label_values = self._reading.plan.label_values.setdefault(
+                (record.row, self._reading.plan.blocks[record.block].first), {}
             )
             label_values[name] = value
             if not is_kept and not self._agree(name, record.cells[name], value):
@@ -151,24 +142,24 @@ class _SubtotalLabels:
             or self._has_explicit_value(below, name)
         ):
             return False
-        has_heading = any(whole_row_text(self._rows.grid, row) for row in range(total.row + 1, record.row))
+        has_heading = any(whole_row_text(self._reading.grid, row) for row in range(total.row + 1, record.row))
         return bool(before[below]) and before[below] == before[last] and not has_heading
 
     def _report_unread(self, total: Subtotal, indexes: Sequence[int], words: str) -> Iterator[CellFinding]:
         """Yield a finding where words that are not understood set some rows apart from the others."""
-        rest, grid = without_sum_words(words), self._rows.grid
+        rest, grid = without_sum_words(words), self._reading.grid
         first = self._records[indexes[0]].row
         if says_unpaid(self._item, words):
             self._ask(total, _("说的像是没有实际收付的钱"))
-        elif len(indexes) < len(self._records) and total.row not in self._rows.answered:
+        elif len(indexes) < len(self._records) and total.row not in self._reading.answered:
             texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))
             if not any(rest in text for text in texts):
-                yield self._rows.reporter.finding("sheet-total-words", total.row, total.column)
+                yield self._reading.reporter.finding("sheet-total-words", total.row, total.column)
 
     def _ask(self, total: Subtotal, doubt: str) -> None:
-        if total.row not in self._rows.answered:
-            reporter = self._rows.reporter
+        if total.row not in self._reading.answered:
+            reporter = self._reading.reporter
             cell = answer_address(reporter.sheet, total.row, total.column)
-            self._reading.findings.append(
+            self._reading.rows.findings.append(
                 reporter.finding("sheet-total-name", total.row, total.column, doubt=doubt, cell=cell)
             )

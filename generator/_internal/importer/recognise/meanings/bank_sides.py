@@ -81,10 +81,10 @@ def settle_sides(
     if vote >= 0:
         return None
     if income is debit and account_vote and as_mapped == swapped:
-        context.reading.findings.append(context.reporter.finding("sheet-subject-sides"))
+        context.report("sheet-subject-sides")
     elif income is debit:
         reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
-        context.reading.findings.append(context.reporter.finding("sheet-bank-sides", reason=reason))
+        context.report("sheet-bank-sides", reason=reason)
     other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
     columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
     return replace(block, columns=columns)

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.layouts.section_labels import SIDES
-from generator._internal.importer.recognise.meanings.household_rows import ListRows
 from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
-from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.item import Field
 
 _LOAN, _OTHER_CLAIM, _OTHER_PARTY = "借款", "其他债权", "对方"
 _KIND, _TENANT = "种类", "承包方"
@@ -35,43 +35,44 @@ _DIRECTIONS = {
 }
 
 
-def settle_debt_sides(
-    rows: ListRows, schema: TableSchema, titles: Sequence[str], village: str = ""
-) -> Iterator[CellFinding]:
+def settle_debt_sides(reading: TableReading) -> Iterator[CellFinding]:
     """Make a loan in the section of claims a claim; ask about any other kind that the sheet contradicts."""
+    schema = reading.item.schema
+    village = reading.setting.village.name if reading.setting.village else ""
     kind = schema.name_of("category")
     if kind is None or _OTHER_CLAIM not in schema.field_named(kind).constraints.get("enum", ()):
         return
-    for record in rows.records:
+    for record in reading.records:
         word = record.cells.get(kind, "")
-        if word not in _IS_CLAIM or record.row in rows.answered:
+        if word not in _IS_CLAIM or record.row in reading.answered:
             continue
         if village and record.cells.get(_OTHER_PARTY) in (village, "本村"):
-            yield rows.ask("sheet-party-is-village", record, _OTHER_PARTY)
+            yield reading.ask("sheet-party-is-village", record, _OTHER_PARTY)
             continue
-        section = rows.plan.label_values.get((record.row, rows.plan.blocks[record.block].first), {}).get(
-            kind, ""
-        )
+        section = reading.plan.label_values.get(
+            (record.row, reading.plan.blocks[record.block].first), {}
+        ).get(kind, "")
         if word == _LOAN and _IS_CLAIM.get(section):
             # 借款 is the word for money lent as well as borrowed.
             word = record.cells[kind] = _OTHER_CLAIM
-            yield rows.ask("sheet-loan-is-claim", record, kind)
+            yield reading.ask("sheet-loan-is-claim", record, kind)
         sides = (
-            *_side_evidence(rows, record, section, titles),
-            *_sides_from_village_name(rows, record, village),
+            *_side_evidence(reading, record, section),
+            *_sides_from_village_name(reading, record, village),
         )
         if source := next((text for text, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
             means = _("别人欠村里的") if _IS_CLAIM[word] else _("村里欠别人的")
-            yield rows.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
+            yield reading.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
 
 
-def ask_about_tenants(rows: ListRows, village: str) -> Iterator[CellFinding]:
+def ask_about_tenants(reading: TableReading) -> Iterator[CellFinding]:
     """Ask about each contract in which the village itself rents: its rent would be published as income."""
-    for record in rows.records if village else ():
+    village = reading.setting.village.name if reading.setting.village else ""
+    for record in reading.records if village and not reading.is_export else ():
         tenant = record.cells.get(_TENANT, "").removeprefix(village).removeprefix("本村")
         is_itself = record.cells.get(_TENANT) and _VILLAGE_BODY.fullmatch(tenant)
-        if is_itself and record.row not in rows.answered:
-            yield rows.ask("sheet-party-is-village", record, _TENANT)
+        if is_itself and record.row not in reading.answered:
+            yield reading.ask("sheet-party-is-village", record, _TENANT)
 
 
 def side_of_debt(kind: str) -> str:
@@ -96,27 +97,29 @@ def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:
     return kind == _LOAN and not any(word in title for title in titles for word in ("贷款", "银行", "债务"))
 
 
-def _sides_from_village_name(rows: ListRows, record: Record, village: str) -> Iterator[tuple[str, bool]]:
+def _sides_from_village_name(
+    reading: TableReading, record: Record, village: str
+) -> Iterator[tuple[str, bool]]:
     """Yield each heading under which the village itself stands, and whether that makes it the creditor."""
     for heading, is_claim in ((_CREDITOR, True), (_OWING, False)):
-        for label, text in rows.texts(record, heading).items():
+        for label, text in reading.texts(record, heading).items():
             if village and text.startswith((village, "本村")):
                 yield _("这一行的「{word}」").format(word=label.text), is_claim
 
 
-def _side_evidence(
-    rows: ListRows, record: Record, section: str, titles: Sequence[str]
-) -> Iterator[tuple[str, bool]]:
+def _side_evidence(reading: TableReading, record: Record, section: str) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
-    for text in rows.texts(record, _DIRECTION_HEADING).values():
+    for text in reading.texts(record, _DIRECTION_HEADING).values():
         if text in _DIRECTIONS:
             yield _("这一行的「{word}」").format(word=text), _DIRECTIONS[text]
-    if lent := _LENT.search(" ".join(rows.texts(record, _ANY_HEADING).values())):
+    if lent := _LENT.search(" ".join(reading.texts(record, _ANY_HEADING).values())):
         yield _("这一行的「{word}」").format(word=lent[0]), True
-    debtors = {bool(_DEBTOR.search(label.text)) for label, text in rows.texts(record, _PARTY).items() if text}
+    debtors = {
+        bool(_DEBTOR.search(label.text)) for label, text in reading.texts(record, _PARTY).items() if text
+    }
     if debtors == {True}:
         yield _("表头"), True
-    named = _sides_named(titles)
+    named = _sides_named(reading.titles)
     if section in _IS_CLAIM:
         yield _("上面的小标题"), _IS_CLAIM[section]
     elif len(named) == 1:

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
 
-from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_address
-from generator._internal.importer.recognise.columns.column_plan import ColumnPlan
+from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.rows.row_records import Record
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
 from generator._internal.model.surnames import SURNAMES
@@ -43,70 +41,43 @@ _MASKED = lazy_regex("[*×]|某$")
 _PERSONAL_SCHEMES = ("elderly",)
 
 
-@dataclass(frozen=True, slots=True)
-class ListRows:
-    """A table's records with their sheet; ``answered`` are the rows that the clerk has confirmed."""
-
-    grid: Grid
-    labels: Sequence[HeadingLabel]
-    plan: ColumnPlan
-    records: Sequence[Record]
-    answered: Collection[int]
-    reporter: FindingFactory
-
-    def texts(self, record: Record, heading: re.Pattern[str]) -> dict[HeadingLabel, str]:
-        """Return what the sheet says of a record under each heading that matches."""
-        block, cells = self.plan.blocks[record.block], self.grid.rows[record.row]
-        labels = (label for label in self.labels if block.first <= label.column <= block.last)
-        return {
-            label: normalise_label(cells[label.column].text) for label in labels if heading.search(label.text)
-        }
-
-    def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
-        """Return a question at a record's cell in the column ``name``, or at its first if that was added."""
-        block = self.plan.blocks[record.block]
-        column = block.column_of(name)
-        index = column.index if column is not None and column.index <= block.last else block.first
-        cell = answer_address(self.reporter.sheet, record.row, index)
-        return self.reporter.finding(code, record.row, index, under=None, cell=cell, **facts)
-
-
-def ask_about_households(rows: ListRows, schema: TableSchema, scheme: str) -> list[CellFinding]:
+def ask_about_households(reading: TableReading) -> list[CellFinding]:
     """Return questions about rows that are family members, groups, several households or duplicates."""
+    schema, scheme = reading.item.schema, reading.slug
     person = schema.name_of("person")
-    if person is None or schema.name_of("amount") is None:
+    if reading.is_export or person is None or schema.name_of("amount") is None:
         return []
     measure = schema.name_of("measure") or ""
-    members = [r for r in rows.records if r.cells.get(measure) != "人" and _is_member(rows, r)]
-    if scheme in _PERSONAL_SCHEMES or any(record.row in rows.answered for record in members):
+    members = [r for r in reading.records if r.cells.get(measure) != "人" and _is_member(reading, r)]
+    if scheme in _PERSONAL_SCHEMES or any(record.row in reading.answered for record in members):
         members = []
-    reasons = dict(_rows_with_repeated_name(rows, schema, person))
-    reasons |= {} if scheme in _PERSONAL_SCHEMES else dict(_rows_with_repeated_number(rows, schema))
+    reasons = dict(_rows_with_repeated_name(reading, schema, person))
+    reasons |= {} if scheme in _PERSONAL_SCHEMES else dict(_rows_with_repeated_number(reading, schema))
     groups = []
-    is_numbered = 2 * sum(_has_number(rows, record) for record in rows.records) > len(rows.records)
-    for record in rows.records:
+    is_numbered = 2 * sum(_has_number(reading, record) for record in reading.records) > len(reading.records)
+    for record in reading.records:
         name = normalise_label(record.cells.get(person, ""))
         if _GROUP.fullmatch(name):
             groups.append(record)
         elif _COLLECTIVE.search(name):
             reasons[_position(record)] = _("这一行写的是集体，不是农户")
-        elif _is_no_person(name, lacks_number=is_numbered and not _has_number(rows, record)):
+        elif _is_no_person(name, lacks_number=is_numbered and not _has_number(reading, record)):
             reasons[_position(record)] = _("这一行写的不像是人名")
-        elif _is_several_households(rows, record, person):
+        elif _is_several_households(reading, record, person):
             reasons[record.row, record.block] = _("这一行写的像是好几户")
     if members:
         reasons = {
             _position(members[0]): _("这一行是户主的家人（这样的共 {count} 行）").format(count=len(members))
         }
-    if groups and not any(record.row in rows.answered for record in groups):
+    if groups and not any(record.row in reading.answered for record in groups):
         reasons = {key: reason for key, reason in reasons.items() if key not in set(map(_position, groups))}
         reasons[_position(groups[0])] = _("这一行写的是组，不是户主（这样的共 {count} 行）").format(
             count=len(groups)
         )
     return [
-        rows.ask("sheet-not-household", record, person, doubt=reasons[_position(record)])
-        for record in rows.records
-        if _position(record) in reasons and record.row not in rows.answered
+        reading.ask("sheet-not-household", record, person, doubt=reasons[_position(record)])
+        for record in reading.records
+        if _position(record) in reasons and record.row not in reading.answered
     ]
 
 
@@ -114,9 +85,9 @@ def _position(record: Record) -> tuple[int, int]:
     return record.row, record.block
 
 
-def _has_number(rows: ListRows, record: Record) -> bool:
-    cells = rows.grid.rows[record.row]
-    return any(not cells[index].is_blank for index in rows.plan.blocks[record.block].serials)
+def _has_number(reading: TableReading, record: Record) -> bool:
+    cells = reading.grid.rows[record.row]
+    return any(not cells[index].is_blank for index in reading.plan.blocks[record.block].serials)
 
 
 def _is_no_person(name: str, *, lacks_number: bool) -> bool:
@@ -128,56 +99,58 @@ def _is_no_person(name: str, *, lacks_number: bool) -> bool:
     return sum(signs) > 1 or _MONEY_WORD.search(words) is not None
 
 
-def _is_several_households(rows: ListRows, record: Record, person: str) -> bool:
+def _is_several_households(reading: TableReading, record: Record, person: str) -> bool:
     """Return whether a row stands for several households, by its name, a count or a remark."""
     # The record has lost the space between two names.
-    column = rows.plan.blocks[record.block].column_of(person)
-    cells = rows.grid.rows[record.row]
+    column = reading.plan.blocks[record.block].column_of(person)
+    cells = reading.grid.rows[record.row]
     name = cells[column.index].text if column and column.index < len(cells) else record.cells.get(person, "")
     names = _BETWEEN_NAMES.split(_BRACKETED.sub("", name).strip())
     return bool(
         sum(len(name) > 1 for name in names) > 1
         or _MANY.search(normalise_label(name))
-        or any(map(_SEVERAL.fullmatch, rows.texts(record, _COUNT_HEADING).values()))
-        or any(map(_SAYS_SEVERAL.search, rows.texts(record, _REMARK_HEADING).values()))
+        or any(map(_SEVERAL.fullmatch, reading.texts(record, _COUNT_HEADING).values()))
+        or any(map(_SAYS_SEVERAL.search, reading.texts(record, _REMARK_HEADING).values()))
     )
 
 
-def _is_member(rows: ListRows, record: Record) -> bool:
-    texts = rows.texts(record, _KINSHIP_HEADING)
+def _is_member(reading: TableReading, record: Record) -> bool:
+    texts = reading.texts(record, _KINSHIP_HEADING)
     return any(_KIN.search(text) for label, text in texts.items() if not _PROXY_HEADING.search(label.text))
 
 
 def _rows_with_repeated_name(
-    rows: ListRows, schema: TableSchema, person: str
+    reading: TableReading, schema: TableSchema, person: str
 ) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
     distinguishing = [name for role in ("group", "category") if (name := schema.name_of(role))]
     seen: dict[tuple[str, ...], list[Record]] = {}
-    for record in rows.records:
+    for record in reading.records:
         name = _BRACKETED.sub("", normalise_label(record.cells.get(person, "")))
         if not name or _MASKED.search(name):
             continue
-        village = record.village or rows.plan.villages.get(record.row, "")
+        village = record.village or reading.plan.villages.get(record.row, "")
         earlier = seen.setdefault(
             (name, village, *(record.cells.get(column, "") for column in distinguishing)), []
         )
-        numbers = rows.texts(record, _IDENTIFIES) if earlier else {}
-        same = next((r for r in earlier if not _differ(numbers, rows.texts(r, _IDENTIFIES))), None)
+        numbers = reading.texts(record, _IDENTIFIES) if earlier else {}
+        same = next((r for r in earlier if not _differ(numbers, reading.texts(r, _IDENTIFIES))), None)
         if same is None:
             earlier.append(record)
         else:
             yield _position(record), _("这一行和第 {line} 行是同一个姓名").format(line=same.row + 1)
 
 
-def _rows_with_repeated_number(rows: ListRows, schema: TableSchema) -> Iterator[tuple[tuple[int, int], str]]:
+def _rows_with_repeated_number(
+    reading: TableReading, schema: TableSchema
+) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the number of a household in its group."""
     group, measure = (schema.name_of(role) or "" for role in ("group", "measure"))
     first: dict[tuple[str, ...], Record] = {}
-    for record in rows.records:
-        number = "".join(rows.texts(record, _HOUSEHOLD_NUMBER_HEADING).values())
+    for record in reading.records:
+        number = "".join(reading.texts(record, _HOUSEHOLD_NUMBER_HEADING).values())
         if number and not _MASKED.search(number) and record.cells.get(measure) != "人":
-            village = record.village or rows.plan.villages.get(record.row, "")
+            village = record.village or reading.plan.villages.get(record.row, "")
             earlier = first.setdefault((number, village, record.cells.get(group, "")), record)
             if earlier is not record:
                 yield _position(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)

@@ -10,11 +10,12 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Cell, Grid
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import side_by_verb
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.columns.header_rows import (
     BY_CAPTION,
     BY_SIGN,
@@ -28,6 +29,7 @@ from generator._internal.importer.recognise.meanings.red_figures import (
     signs_by_balance,
 )
 from generator._internal.importer.recognise.rows.row_kinds import caption_side, closing_word, total_word
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.system.lazy_regex import lazy_regex
 
 _MINUS = lazy_regex("[-−－﹣–—△▲负()（）]")
@@ -36,11 +38,11 @@ _CREDIT = "贷"
 _MARKS = frozenset(("借", _CREDIT, "平", ""))
 
 
-def with_plain_payments(
-    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], reporter: FindingFactory
-) -> tuple[Grid, list[CellFinding]]:
-    """Return ``grid`` without the minus where all payments have one, and a finding for each such column."""
-    findings = []
+def normalise_signs(reading: TableReading) -> Iterator[CellFinding]:
+    """Drop a ledger's minus where all payments have one, and give one to each deficit marked 贷."""
+    if not reading.item.has_check(RunningBalance):
+        return
+    grid, rows, blocks = reading.filled, reading.table.rows, reading.plan.blocks
     for block in blocks:
         role = "expense" if block.sides is None else "income"
         column = next((column for column in block.columns if column.field.role == role), None)
@@ -48,26 +50,19 @@ def with_plain_payments(
             continue
         code, turned = _interpret_signs(grid, rows, block, column)
         if code:
-            findings.append(reporter.finding(code, None, column.index, under=column.field.name))
+            yield reading.reporter.finding(code, None, column.index, under=column.field.name)
         cells = {(row, column.index): _flip_sign(grid.rows[row][column.index]) for row in turned}
         if cells:
             # Red that goes with the minus says no more than the minus did.
             grid = replace(grid.with_cells(cells), red=frozenset(grid.red) - cells.keys())
-    return grid, findings
-
-
-def with_signed_balances(
-    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], texts: Sequence[str] = ()
-) -> Grid:
-    """Return ``grid`` with a minus for each balance that is marked 贷 as a deficit."""
-    cells = {
+    balances = {
         (row, column.index): _flip_sign(grid.rows[row][column.index])
         for block in blocks
         for column in block.columns
         if column.field.role == "balance"
-        for row in deficits(grid, rows, block, texts)
+        for row in deficits(grid, rows, block, (*reading.titles, *reading.table.heading.texts))
     }
-    return grid.with_cells(cells) if cells else grid
+    reading.filled = grid.with_cells(balances)
 
 
 def _interpret_signs(

@@ -91,12 +91,10 @@ def ask_about_openings(
         first_day = min((line.day for line in below if line.day), default="")
         is_answered = loose.answers.of_cell(row, column) is Role.OPENING
         if amount and (is_expense or says_deficit):
-            finding = context.reporter.finding("sheet-opening-sign", row, column, amount=abs(amount))
-            context.reading.findings.append(finding)
+            context.report("sheet-opening-sign", row, column, amount=abs(amount))
         elif not is_answered and _is_earlier(label, first_day, has_gap=has_gap):
             cell = answer_address(context.reporter.sheet, row, column)
-            finding = context.reporter.finding("sheet-opening-earlier", row, column, amount=amount, cell=cell)
-            context.reading.findings.append(finding)
+            context.report("sheet-opening-earlier", row, column, amount=amount, cell=cell)
 
 
 def _is_earlier(label: str, first_day: str, *, has_gap: bool) -> bool:
@@ -126,9 +124,7 @@ def ask_about_units(
             is_stated = _UNIT_STATEMENT.search(words) or (row in plain_notes and _names_row(words, labels))
             if is_stated and loose.answers.of_cell(row, column) is not Role.OTHER:
                 location = answer_address(context.reporter.sheet, row, column)
-                context.reading.findings.append(
-                    context.reporter.finding("sheet-note-meaning", row, column, cell=location)
-                )
+                context.report("sheet-note-meaning", row, column, cell=location)
 
 
 def _names_row(note: str, labels: Collection[str]) -> bool:
@@ -163,11 +159,7 @@ def ask_below_notes(
                 note = None
             if note is not None and not is_decided:
                 cell = answer_address(context.reporter.sheet, line.row, line.column)
-                context.reading.findings.append(
-                    context.reporter.finding(
-                        "sheet-below-note", line.row, line.column, above=note + 1, cell=cell
-                    )
-                )
+                context.report("sheet-below-note", line.row, line.column, above=note + 1, cell=cell)
             note, has_entries = None, True
 
 

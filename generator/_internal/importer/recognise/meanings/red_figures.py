@@ -10,9 +10,10 @@ from itertools import pairwise
 
 from generator._internal.formats.cells.amounts import is_money, read_amount
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
+from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.columns.header_rows import BY_SIGN, MappedColumn, TableBlock
 from generator._internal.importer.recognise.rows.row_kinds import closing_word, total_word
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.system.lazy_regex import lazy_regex
 
 # 冲 and 退 alone will not do: 冲洗, 水冲路面, 退耕还林, 退役军人.
@@ -38,21 +39,18 @@ class _Figure:
         return any(map(_REFUND.search, self.words))
 
 
-def meant_figures(
-    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], reporter: FindingFactory
-) -> tuple[Grid, list[CellFinding]]:
-    """Return ``grid`` with its red reversals negative, and a finding wherever a sign is in doubt."""
+def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
+    """Make red reversals negative, and yield a finding wherever a sign is in doubt."""
     changed: dict[tuple[int, int], Cell] = {}
-    findings = []
-    for block in blocks:
+    for block in reading.plan.blocks:
         for column in block.columns:
             if not is_money(column.field) or column.field.role == "balance":
                 continue
-            for row, code in _sign_findings(grid, rows, block, column):
-                findings.append(reporter.finding(code, row, column.index, under=column.field.name))
+            for row, code in _sign_findings(reading.filled, reading.table.rows, block, column):
+                yield reading.reporter.finding(code, row, column.index, under=column.field.name)
                 if code == "sheet-red-negative":
-                    changed[row, column.index] = _negated(grid.rows[row][column.index])
-    return grid.with_cells(changed), findings
+                    changed[row, column.index] = _negated(reading.filled.rows[row][column.index])
+    reading.filled = reading.filled.with_cells(changed)
 
 
 def _sign_findings(

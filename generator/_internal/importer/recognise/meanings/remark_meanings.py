@@ -6,13 +6,16 @@ to a ledger or a list of payments.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.importer.cell_findings import answer_address
+from generator._internal.importer.cell_findings import CellFinding, answer_address
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
-from generator._internal.importer.recognise.meanings.payment_states import DISPOSED
+from generator._internal.importer.recognise.meanings.payment_states import DISPOSED, is_done
+from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.system.lazy_regex import lazy_regex
 
 REMARKS = ("备注", "说明")
@@ -115,3 +118,20 @@ def _other_meaning(draft: BlockDraft, text: str) -> str:
 def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
     cell = answer_address(draft.reporter.sheet, row, label.column)
     draft.plan.findings.append(draft.reporter.finding(code, row, label.column, state=state, cell=cell))
+
+
+def note_unread_remarks(reading: TableReading) -> Iterator[CellFinding]:
+    """Yield one reminder for the new remarks of a list or register, if its rows have figures."""
+    name = next((column.name for column in reading.item.schema.fields if column.name in REMARKS), None)
+    is_counted = any(column.unit in ("元", "亩") for column in reading.item.schema.fields)
+    if reading.is_export or name is None or not is_counted or reading.item.has_check(RunningBalance):
+        return
+    known = {"", *(row.get(name, "") for row in reading.earlier)}
+    remarked = [record for record in reading.records if record.row not in reading.answered]
+    remarked = [
+        record for record in remarked if (text := record.cells[name]) not in known and not is_done(text)
+    ]
+    if remarked:
+        column = reading.plan.blocks[remarked[0].block].column_of(name)
+        index = column.index if column is not None else None
+        yield reading.reporter.finding("sheet-remarks-unread", remarked[0].row, index, count=len(remarked))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from typing import Any
 
 from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.formats.cells.amounts import written
@@ -123,6 +124,10 @@ class ReadContext:
     captions: list[str] = field(default_factory=list)
     unit_rows: Collection[int] = ()
     has_open_columns: bool = False
+
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.reading.findings.append(self.reporter.finding(code, row, column, **facts))
 
     def skip(
         self,
@@ -294,10 +299,7 @@ def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
     cell = context.grid.rows[above[0]][above[1]]
     if column.field.is_numeric and not cell.is_blank:
         message_args = {"first": above[0] + 1, "column": column.field.name}
-        finding = context.reporter.finding(
-            "sheet-merged-amount", row, column.index, under=column.field.name, **message_args
-        )
-        context.reading.findings.append(finding)
+        context.report("sheet-merged-amount", row, column.index, under=column.field.name, **message_args)
         return BLANK
     return cell
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -24,11 +23,7 @@ from generator._internal.importer.recognise.meanings.open_meanings import is_usu
 from generator._internal.importer.recognise.rows.figure_line import FigureLine, TableFacts
 from generator._internal.importer.recognise.rows.loose_figures import LooseFigures
 from generator._internal.importer.recognise.rows.make_lines import SheetRow
-from generator._internal.importer.recognise.rows.report_summaries import (
-    ask_about,
-    note_loose_figures,
-    pass_summary,
-)
+from generator._internal.importer.recognise.rows.report_summaries import Summaries
 from generator._internal.importer.recognise.rows.row_kinds import RowKind, is_empty, is_sentence, is_signature
 from generator._internal.importer.recognise.rows.row_records import (
     Divider,
@@ -58,7 +53,7 @@ def settle_rows(
     facts: TableFacts,
 ) -> None:
     """Fill the context's reading with the records, claims, findings and skipped rows of a table."""
-    reading = context.reading
+    reading, summaries = context.reading, Summaries(context, structure, facts)
     reading.findings += [context.reporter.finding("sheet-table-above", row) for row in loose.table_above]
     for number, block in enumerate(blocks):
         block_rows = [row for row in rows if row.block == number]
@@ -83,17 +78,17 @@ def settle_rows(
                 _note_subtotal(context, line, block, run)
             if role is Role.ENTRY and _is_unpaid(context, line):
                 context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
-                reading.findings.append(context.reporter.finding("sheet-unpaid-row", line.row, line.column))
+                context.report("sheet-unpaid-row", line.row, line.column)
             elif role in (Role.ENTRY, Role.OPENING):
                 _add_record(context, sheet_row, block, groups, structure)
             else:
-                pass_summary(context, sheet_row, block, structure, facts, is_last=sheet_row.row > last)
+                summaries.pass_row(sheet_row, block, is_last=sheet_row.row > last)
             if role is Role.TOTAL and totals_precede_groups:
                 groups.open(line.label)
         reading.findings.extend(groups.findings())
         _report_rounded(context, block, [row.row for row in entries])
-    note_loose_figures(context, loose, structure, facts)
-    ask_about(context, structure)
+    summaries.note_loose_figures(loose)
+    summaries.ask_about_doubts()
     _note_last_page(context, rows)
 
 
@@ -119,11 +114,8 @@ def _add_record(
     line, record, reading = sheet_row.line, sheet_row.record, context.reading
     assert line is not None and record is not None
     if _is_cut_short(context, block, sheet_row.row):
-        message_args: dict[str, Any] = {
-            "cells": context.grid.widths[sheet_row.row],
-            "columns": _original_width(context),
-        }
-        reading.findings.append(context.reporter.finding("row-cells", sheet_row.row, **message_args))
+        row = sheet_row.row
+        context.report("row-cells", row, cells=context.grid.widths[row], columns=_original_width(context))
         return
     problems = sheet_row.problems
     if line in structure.roles:
@@ -184,7 +176,7 @@ def _skip_text_row(
         )
         context.skip(row, _("说明文字"), block=block, is_understood=False)
     else:
-        reading.findings.append(context.reporter.finding("sheet-row-unplaced", row))
+        context.report("sheet-row-unplaced", row)
 
 
 def _is_bare_total(cells: Sequence[Cell]) -> bool:
@@ -214,11 +206,9 @@ def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]
         rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
         if rounded and column.field.is_numeric:
             name = column.field.name
-            message_args: dict[str, Any] = {"column": name, "count": len(rounded)}
-            finding = context.reporter.finding(
-                "sheet-rounded", rounded[0], column.index, under=name, **message_args
+            context.report(
+                "sheet-rounded", rounded[0], column.index, under=name, column=name, count=len(rounded)
             )
-            context.reading.findings.append(finding)
 
 
 def _original_width(context: ReadContext) -> int:

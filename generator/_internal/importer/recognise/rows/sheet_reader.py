@@ -78,7 +78,13 @@ def read_sheet_table(
 ) -> TableRows:
     """Return the records of ``table`` under the columns of ``item``."""
     table_rows = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
-    parsed_constants = _parse_constants(item, options, {**plan.stated, **constants}, reporter, table_rows)
+    texts, parsed_constants = {**plan.stated, **constants}, {}
+    for column in (column for column in item.schema.fields if column.name in texts):
+        parsed = read_cell(text_cell(texts[column.name]), column, options)
+        if isinstance(parsed, str):
+            parsed_constants[column.name] = parsed
+        else:
+            table_rows.findings.append(problem_finding(reporter, parsed, column))
     context = ReadContext(
         grid, item, options, parsed_constants, plan.added, reporter, _merge_tops(grid), table_rows
     )
@@ -179,25 +185,6 @@ def _read_block(
     return rows
 
 
-def _parse_constants(
-    item: DisclosureItem,
-    options: ParseOptions,
-    constants: Mapping[str, str],
-    reporter: FindingFactory,
-    table_rows: TableRows,
-) -> dict[str, str]:
-    """Return the constants for the columns that the sheet lacks, each parsed for its column."""
-    parsed_constants = {}
-    for column in item.schema.fields:
-        if column.name in constants:
-            parsed = read_cell(text_cell(constants[column.name]), column, options)
-            if isinstance(parsed, str):
-                parsed_constants[column.name] = parsed
-            else:
-                table_rows.findings.append(problem_finding(reporter, parsed, column))
-    return parsed_constants
-
-
 def _merge_tops(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
     """Return the top cell of each vertical merge, by the positions of the cells below it."""
     return {
@@ -269,10 +256,7 @@ def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answe
         counted = sum(bool(Decimal(record.cells[name] or 0)) for record in context.reading.records)
         # The other side may be another table.
         if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
-            message_args = {"side": side, "stated": str(stated), "counted": str(counted)}
-            context.reading.findings.append(
-                context.reporter.finding("sheet-entries", row, column, **message_args)
-            )
+            context.report("sheet-entries", row, column, side=side, stated=str(stated), counted=str(counted))
 
 
 def _note_households(
