@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import date
 
 from generator._internal.formats.cells.amounts import read_amount
-from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.grid import Grid, day_cell
 from generator._internal.formats.cells.header_names import Vocabulary
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn
+from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn, TableBlock
 from generator._internal.importer.recognise.filling.category_words import (
     category_of_the_rest,
     recognise_category,
 )
+from generator._internal.importer.recognise.filling.short_days import whole_days
 
 
 def amounts_of_both(
@@ -57,3 +59,11 @@ def has_both_signs(
             numbers = [amount.number for amount in amounts if amount is not None]
             return any(number < 0 for number in numbers) and any(number > 0 for number in numbers)
     return False
+
+
+def with_whole_days(
+    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
+) -> Grid:
+    """Return ``grid`` with the short dates completed that are unambiguous within ``span``."""
+    days = whole_days(grid, rows, blocks, span)
+    return grid.with_cells({(row, column.index): day_cell(day) for row, column, day, _text in days})

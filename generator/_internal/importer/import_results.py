@@ -17,6 +17,7 @@ from generator._internal.importer.write.cite_things import LinkOffer
 from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator._internal.importer.write.table_csv import header_of
+from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import RegisterKind
 
 
@@ -70,6 +71,16 @@ class ImportedTable:
     def is_sound(self) -> bool:
         """Return whether the table may be written."""
         return self.state in (ImportState.NEW, ImportState.SAME, ImportState.REPLACED)
+
+    def report(self, code: str, **facts: object) -> None:
+        """Add the finding ``code`` on the whole table."""
+        self.findings.append(CellFinding(Finding.of(code, Place(self.file), **facts), self.draft.sheet))
+
+    def hold(self, *reasons: Finding) -> None:
+        """Keep the table from being written and registered."""
+        self.state, self.entry, self.register, self.is_registered = ImportState.HELD, None, "", False
+        self.findings[:] = [one for one in self.findings if one.finding.code != "sheet-register-open"]
+        self.findings += (CellFinding(reason, self.draft.sheet) for reason in reasons)
 
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""

@@ -337,28 +337,26 @@ def _add_table(
     base = config.settings.private_content if draft.item.is_private else config.settings.content
     if competing := rival_book(table, report.placed[:-1]):
         # Either book alone would pass for all the money of the account.
-        _hold(table, twice_finding(table, competing))
-        _hold(competing, twice_finding(competing, table))
+        table.hold(twice_finding(table, competing))
+        competing.hold(twice_finding(competing, table))
     elif earlier is not None:
         other = f"{earlier.file} {earlier.draft.sheet}".strip() + _difference(draft, earlier.draft)
-        _hold(table, Finding.of("sheet-twice", Place(file), period=draft.period.title, other=other))
-        earlier.state = (
-            ImportState.HELD
-        )  # nothing says which is meant, nor that July and August are one payment
+        table.hold(Finding.of("sheet-twice", Place(file), period=draft.period.title, other=other))
+        earlier.hold()  # nothing says which is meant, nor that July and August are one payment
     elif base is not None and is_outside(target.path, base):
-        _hold(table, Finding.of("file-link", Place(target.display_path)))
+        table.hold(Finding.of("file-link", Place(target.display_path)))
     elif not draft.is_sound or any(cell_finding.finding.is_error for cell_finding in kept_findings):
-        table.state = ImportState.HELD
+        table.hold()
     elif clash := clash_with_records(table, config):
-        _hold(table, clash)
+        table.hold(clash)
     elif part := part_of_period(table, options.confirmed.values):
-        _hold(table, part)
+        table.hold(part)
     elif (
         options.replaces
         and not options.has_own_files
         and (lost := lost_rows(table, options.confirmed.values))
     ):
-        _hold(table, lost)
+        table.hold(lost)
     elif target.state == ImportState.DIFFERENT and options.replaces:
         table.state = ImportState.REPLACED
     elif target.state == ImportState.DIFFERENT:
@@ -409,12 +407,7 @@ def _hold_unfinished(report: ImportReport) -> None:
     broken = {(file, finding.sheet) for file, finding in report.findings if finding.finding.is_error}
     for table in report.placed:
         if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
-            table.state = ImportState.HELD
-
-
-def _hold(table: ImportedTable, finding: Finding) -> None:
-    table.findings.append(CellFinding(finding, table.draft.sheet))
-    table.state = ImportState.HELD
+            table.hold()
 
 
 def _confirmed_files(

@@ -72,6 +72,11 @@ class Period:
         return _text_of(self.start, self.kind)
 
     @property
+    def months(self) -> set[int]:
+        """Return the numbers of the months that the period touches."""
+        return set(range(self.start.month, self.end.month + 1))
+
+    @property
     def title(self) -> str:
         """Return the period as a villager says it."""
         return _title_of(self.start, self.kind)

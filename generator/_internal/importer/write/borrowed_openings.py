@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.recognise.last_balances import period_before, series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -27,10 +26,7 @@ def hold_borrowed_openings(report: ImportReport) -> None:
         first, last = blocked.pop(key, (draft.period, draft.period))
         depends_on_blocked = last != draft.period and _inherits_opening(draft) and _comes_next(table, last)
         if depends_on_blocked and table.is_sound and table.state != ImportState.SAME:
-            table.state, table.entry, table.register, table.is_registered = ImportState.HELD, None, "", False
-            table.findings[:] = [r for r in table.findings if r.finding.code != "sheet-register-open"]
-            finding = Finding.of(WAITING, Place(table.file), period=first.title)
-            table.findings.append(CellFinding(finding, draft.sheet))
+            table.hold(Finding.of(WAITING, Place(table.file), period=first.title))
         if not table.is_sound:
             blocked[key] = (first if depends_on_blocked else draft.period, draft.period)
 

@@ -27,7 +27,6 @@ from generator._internal.importer.write.later_tables import (
 from generator._internal.importer.write.register_entry import DraftRegisterLine, entry_for, register_line_text
 from generator._internal.importer.write.table_csv import difference, parse_table_rows
 from generator._internal.messages import _
-from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
@@ -50,8 +49,9 @@ def follow_corrections(
         while True:
             changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
             found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
-            if not _hold_causes(found, changed, replaces=replaces):
+            if (cause := _table_to_hold(found, changed, replaces=replaces)) is None:
                 break
+            cause.hold()
         refused = [table for table in tables if table.state == ImportState.DIFFERENT]
         if refused:
             # Nothing changes yet, but the clerk must see the consequences before asking to replace.
@@ -59,7 +59,7 @@ def follow_corrections(
             found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
         for broken in found.broken:
             message_args = {"title": broken.resource.title, "problem": broken.finding.message}
-            _report(_causes(broken.resource, changed), "sheet-other-wrong", **message_args)
+            _causes(broken.resource, changed)[-1].report("sheet-other-wrong", **message_args)
         for carried in found.carried:
             causes = _causes(carried.resource, changed)
             report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
@@ -68,11 +68,8 @@ def follow_corrections(
                 carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table
             ]
             if following:
-                _report(
-                    [table],
-                    "sheet-later-follows",
-                    title=following[0].resource.title,
-                    change=_all_changes(following),
+                table.report(
+                    "sheet-later-follows", title=following[0].resource.title, change=_all_changes(following)
                 )
 
 
@@ -94,39 +91,30 @@ def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[Import
     return sorted(causes or changed, key=lambda table: table.draft.period.start)
 
 
-def _report(causes: Sequence[ImportedTable], code: str, **message_args: object) -> None:
-    table = causes[-1]
-    table.findings.append(CellFinding(Finding.of(code, Place(table.file), **message_args), table.draft.sheet))
-
-
-def _hold_causes(found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool) -> bool:
-    """Hold back one table that cannot be written, and return whether there was one."""
+def _table_to_hold(
+    found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool
+) -> ImportedTable | None:
+    """Return one table that cannot be written, with the reason added to its findings."""
     for broken in found.broken:
         same_file = [table for table in changed if table.target.display_path == broken.resource.path]
         if same_file:
             same_file[0].findings.append(CellFinding(broken.finding, same_file[0].draft.sheet))
-            return _hold(same_file[0])
+            return same_file[0]
         if broken.is_same_item:
             causes = _causes(broken.resource, changed)
-            _report(causes, "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message)
-            return _hold(causes[-1])
+            causes[-1].report(
+                "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message
+            )
+            return causes[-1]
     if found.carried and not replaces:
         first = found.carried[0]
         causes = _causes(first.resource, changed)
         titles = "、".join(carried.resource.title for carried in found.carried)
-        _report(
-            causes, "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
+        causes[-1].report(
+            "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
         )
-        return _hold(causes[-1])
-    return False
-
-
-def _hold(table: ImportedTable) -> bool:
-    table.state, table.entry, table.register, table.is_registered = ImportState.HELD, None, "", False
-    table.findings[:] = [
-        finding for finding in table.findings if finding.finding.code != "sheet-register-open"
-    ]
-    return True
+        return causes[-1]
+    return None
 
 
 def change_text(carried: CarriedTable) -> str:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
+from typing import Any
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.checks.arithmetic.totals import Product
@@ -162,12 +163,16 @@ class BlockDraft:
         named = times_of([find_dates(label.text)], None, first.year).fitting
         return any(period.end < first or last < period.start for period in named)
 
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.plan.findings.append(self.reporter.finding(code, row, column, **facts))
+
     def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
         """Report a finding at a column's heading; ``facts`` are the message's arguments."""
-        heading = self.heading(label)
-        message_args = {"heading": heading, "typed": typed(heading), **facts}
-        row = self.table.heading.row + label.down
-        self.plan.findings.append(self.reporter.finding(code, row, label.column, under=under, **message_args))
+        heading, row = self.heading(label), self.table.heading.row + label.down
+        self.report(
+            code, row, label.column, under=under, **{"heading": heading, "typed": typed(heading), **facts}
+        )
 
     def say_left(self, label: HeadingLabel) -> None:
         """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""

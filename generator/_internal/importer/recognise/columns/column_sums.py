@@ -8,13 +8,23 @@ from itertools import combinations, product
 from math import prod
 
 from generator._internal.importer.recognise.columns.column_contents import ColumnCells, Figures
+from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.heading_hints import (
+    ADDED,
+    DUE,
+    PAID,
+    TOTAL,
+    counts_things,
+)
+from generator._internal.system.lazy_regex import lazy_regex
 
 _ZERO = Decimal(0)
 _CENT = Decimal("0.01")
 _ROUNDING_STEPS = (Decimal(1), Decimal("0.1"))
 # Every choice of terms and signs is tried, so only the nearest columns take part.
 _MAX_TERMS = 8
+_INSTALMENT = lazy_regex("[0-9一二三四五六七八九十]+(?:月|季|批|次|期)|[上下]半年|[早中晚]稻|[春夏秋冬]")
 
 
 def are_equal(first: Figures, other: Figures) -> bool:
@@ -63,3 +73,26 @@ def is_in_ratio(amounts: Figures, quantities: Figures) -> bool:
     # The amounts may be rounded to 1, 0.1 or 0.01 yuan.
     step = next((step for step in _ROUNDING_STEPS if not any(amounts[row] % step for row in rows)), _CENT)
     return all(abs(rate * quantities[row] - amounts[row]) <= step for row in rows)
+
+
+def are_twins(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> bool:
+    """Return whether columns duplicate one value: 应发 and 实发 (due, paid) may, two rice crops do not."""
+    first, cells = labels[0], draft.cells
+    if not all(are_equal(cells.figures(first), cells.figures(label)) for label in labels[1:]):
+        return False
+    if len(labels) == 1 or not any(cells.figures(first).values()):
+        return True
+    if any(_INSTALMENT.search(label.text) or ADDED.search(label.text) for label in labels):
+        return False
+    # Every column but one must say that it is the same money at another step, or its sum.
+    unqualified = [
+        label for label in labels if not any(words.search(label.text) for words in (DUE, PAID, TOTAL))
+    ]
+    is_one_area = all(map(counts_things, labels)) and len({label.upper for label in labels}) == 1
+    only_upper_differs = (
+        len({label.upper for label in labels}) > 1 and len({label.lower for label in labels}) == 1
+    )
+    paid_flags = {bool(PAID.search(label.text)) for label in labels}
+    if only_upper_differs and len(paid_flags) == 1:
+        return False
+    return len({label.text for label in labels}) == len(labels) and (len(unqualified) < 2 or is_one_area)

@@ -22,6 +22,7 @@ from generator._internal.importer.recognise.columns.column_contents import Figur
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.column_sums import (
     are_equal,
+    are_twins,
     is_in_ratio,
     is_product,
     sums_to,
@@ -40,7 +41,6 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     is_money_column,
     names_money,
 )
-from generator._internal.importer.recognise.columns.twin_columns import are_twins
 from generator._internal.importer.recognise.layouts.bank_exports import is_bank_export
 from generator._internal.importer.recognise.layouts.voucher_lists import account_named
 from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled

@@ -135,8 +135,7 @@ def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         draft.leave(label, _("记住的对应：这一列不收"))
     elif kind := vocabulary.personal_kind(label.upper, label.lower):
         draft.leave(label, _("个人信息，没有读入"))
-        finding = draft.reporter.finding("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
-        draft.plan.findings.append(finding)
+        draft.report("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
     elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
         # The clerk's answer names no field of this item; a guess would look like a confirmed mapping.
         draft.ask_for_field(label)
@@ -184,8 +183,7 @@ def _finish(draft: BlockDraft, areas: set[int]) -> None:
             report_states(draft, label, "sheet-state-passed")
     report_summary_states(draft)
     compare_sums_in_words(draft)
-    bounds = (draft.first, draft.last)
-    _report_unheaded(draft.grid, draft.table, bounds, set(by_index), draft.reporter, draft.plan)
+    _report_unheaded(draft)
 
 
 def _join_voucher_number(draft: BlockDraft) -> None:
@@ -244,24 +242,18 @@ def _month_and_day(labels: Sequence[HeadingLabel], vocabulary: Vocabulary) -> Sp
     return None
 
 
-def _report_unheaded(
-    grid: Grid,
-    table: SheetTable,
-    bounds: tuple[int, int],
-    headed: set[int],
-    reporter: FindingFactory,
-    plan: ColumnPlan,
-) -> None:
+def _report_unheaded(draft: BlockDraft) -> None:
     """Report columns that have cells but no heading."""
-    for column in range(bounds[0], bounds[1] + 1):
+    grid, headed = draft.grid, {label.column for label in draft.labels}
+    for column in range(draft.first, draft.last + 1):
         if column in headed:
             continue
-        rows = [row for row in table.rows if not grid.rows[row][column].is_blank]
+        rows = [row for row in draft.table.rows if not grid.rows[row][column].is_blank]
         # A cell alone in its row is a title or a note, and is reported as such.
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
         rows = [row for row in rows if not is_foot_row(grid, row)]
         if rows:
-            plan.findings.append(reporter.finding("sheet-cell-outside", rows[0], column, count=len(rows)))
+            draft.report("sheet-cell-outside", rows[0], column, count=len(rows))
 
 
 def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
@@ -372,6 +364,4 @@ def compare_sums_in_words(draft: BlockDraft) -> None:
                     "target": draft.heading(heading),
                     "stated": f"{stated:,.2f}",
                 }
-                draft.plan.findings.append(
-                    draft.reporter.finding("sum-in-words", row, label.column, under=None, **message_args)
-                )
+                draft.report("sum-in-words", row, label.column, **message_args)

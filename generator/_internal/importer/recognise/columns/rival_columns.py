@@ -13,7 +13,12 @@ from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.importer.recognise.columns.column_contents import take_turns
 from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.column_sums import is_in_ratio, is_product, sums_to
+from generator._internal.importer.recognise.columns.column_sums import (
+    are_twins,
+    is_in_ratio,
+    is_product,
+    sums_to,
+)
 from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.columns.heading_hints import (
     ADDED,
@@ -27,7 +32,6 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     counts_things,
     is_money_column,
 )
-from generator._internal.importer.recognise.columns.twin_columns import are_twins
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
@@ -299,7 +303,7 @@ def _report_two_entries(draft: BlockDraft, matches: Sequence[HeadingLabel]) -> N
     ]
     for row in sorted(set(by_side.get("income", ())) & set(by_side.get("expense", ()))):
         if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
-            draft.plan.findings.append(draft.reporter.finding("sheet-two-entries", row))
+            draft.report("sheet-two-entries", row)
             return
 
 

@@ -6,9 +6,10 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from generator._internal.formats.cells.date_parser import STOPS, read_day
-from generator._internal.formats.cells.grid import Cell, Kind, day_cell
+from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.recognise.columns.header_rows import MappedColumn, TableBlock
 from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.model.period import Period
 from generator._internal.system.lazy_regex import lazy_regex
@@ -22,10 +23,22 @@ _DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
     """Complete the dates that have one meaning in the table's time; warn where 9.3 became the 30th."""
-    grid, rows, blocks = reading.filled, reading.table.rows, reading.plan.blocks
     if (span := reading.setting.span) is None:
         return
-    changed: dict[tuple[int, int], Cell] = {}
+    days = list(whole_days(reading.filled, reading.table.rows, reading.plan.blocks, span))
+    reading.filled = reading.filled.with_cells({(row, c.index): day_cell(day) for row, c, day, _text in days})
+    for row, column, day, text in days:
+        if text:
+            facts = {"value": text, "month": day.month, "day": day.day, "other": str(day.day // 10)}
+            yield reading.reporter.finding(
+                "sheet-day-guessed", row, column.index, under=column.field.name, **facts
+            )
+
+
+def whole_days(
+    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
+) -> Iterator[tuple[int, MappedColumn, date, str]]:
+    """Yield the row, column and day of each short date, with its text if that needed a zero."""
     for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
         index = column.index
         cells = [grid.rows[row][index] for row in rows]
@@ -33,13 +46,7 @@ def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
         options = [dict(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
         for row, day, option in zip(rows, _choose_days([*map(list, options)], span), options, strict=True):
             if day is not None and grid.rows[row][index].day is None:
-                changed[row, index] = day_cell(day)
-                if text := option[day]:
-                    facts = {"value": text, "month": day.month, "day": day.day, "other": str(day.day // 10)}
-                    yield reading.reporter.finding(
-                        "sheet-day-guessed", row, index, under=column.field.name, **facts
-                    )
-    reading.filled = grid.with_cells(changed)
+                yield row, column, day, option[day]
 
 
 def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> Iterator[tuple[date, str]]:

@@ -56,9 +56,8 @@ class PathPart:
 
     def admits(self, period: Period) -> bool:
         """Return whether ``period`` overlaps one of the times with a year, and one of those without."""
-        months = range(period.start.month, period.end.month + 1)
         overlaps = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
-        return overlaps and (not self.months or not self.months.isdisjoint(months))
+        return overlaps and (not self.months or not self.months.isdisjoint(period.months))
 
     def months_in(self, year: int) -> set[int]:
         """Return the months stated other than by a bare year; of a longer span, those in ``year``."""
@@ -125,7 +124,7 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
         months.update(range(1, 13))
     for subperiod in dates.parts:
         period = Period.parse(f"2000{subperiod}")
-        months.update(range(period.start.month, period.end.month + 1))
+        months.update(period.months)
     ranges += [(year, year) for year in dates.years]
     return PathPart(
         name,

@@ -1,4 +1,4 @@
-"""Compares a table's village, period and scheme with every text around it; what disagrees is held back.
+"""Compares a table's village, period and scheme with the texts around it and the columns left out.
 
 A *draft* is a parsed table that is not written yet. A *scheme* is one of several subsidies of an item.
 """
@@ -8,21 +8,26 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import islice
+from string import digits
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.formats.cells.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
-from generator._internal.importer.recognise.identity.column_evidence import column_conflicts
 from generator._internal.importer.recognise.identity.other_books import VOID, other_body
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
 from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
 from generator._internal.importer.recognise.identity.stated_scheme import with_stated_scheme
-from generator._internal.importer.recognise.identity.table_identity import foreign_namesake, villages_in
+from generator._internal.importer.recognise.identity.table_identity import (
+    CountyIndex,
+    foreign_namesake,
+    villages_in,
+)
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.importer.recognise.split_tables import SheetTable
@@ -40,6 +45,9 @@ _SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{_PAYMENT}|(?=发放|名单|花?名
 _PLACES = lazy_regex("^.*(?:县|镇|乡|街道|(?<!农)村|社区|组)")
 _SO_FAR = lazy_regex("截[至止]")
 _OF_ANY_LIST = ("补贴津贴补助救助", "资金", "人员", "对象", "农户", "关于", "领取", "享受")
+_OF_PLACE = lazy_regex("^(?:所[在属]|行政|户籍)?(?:村|社区)(?:名称?|别|组|居)?$|所[在属]单位")
+_OF_ANY_PERIOD = lazy_regex("所属(?:期间?|年?月份?|时间|季度|年[度份])")
+_OF_PAID_PERIOD = lazy_regex("^(?:发放|补[贴助]|津贴)?(?:期[间别次]|时段|年?月份?|季度|年[度份])$")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,10 +56,12 @@ class _Sheet:
 
     grid: Grid
     drafts: Sequence[ParsedTable]
+    tables: Sequence[SheetTable]
     context: SheetContext
+    index: CountyIndex
 
     def read(self, text: SheetText) -> PathPart:
-        return read_part(text.value, self.context.context.directory)
+        return read_part(text.value, self.index)
 
     def finding(self, code: str, text: SheetText, **facts: object) -> CellFinding:
         return self.context.reporter.finding(code, text.row, text.column, under=None, **facts)
@@ -61,15 +71,14 @@ def with_checked_evidence(
     drafts: Sequence[ParsedTable], grid: Grid, tables: Sequence[SheetTable], context: SheetContext
 ) -> list[ParsedTable]:
     """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
-    sheet, checked = _Sheet(grid, drafts, context), []
+    sheet, checked = _Sheet(grid, drafts, tables, context, context.context.directory), []
     for unnamed, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
         draft = with_stated_scheme(unnamed, texts, context)
         checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
         found = [*draft.findings, *filter(None, firsts)]
         codes = {finding.finding.code for finding in found}
-        conflicts = column_conflicts(draft, grid, tables, context, is_titled=_is_titled(draft, texts, sheet))
-        found += (f for f in conflicts if f.finding.code not in codes)
+        found += (f for f in _column_conflicts(draft, texts, sheet) if f.finding.code not in codes)
         spanned = _with_span(replace(draft, findings=tuple(found)), texts, sheet)
         checked.append(with_checked_wording(spanned, texts, context))
     return checked
@@ -90,7 +99,7 @@ def _with_span(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) ->
         return draft  # an overview or a count, titled with the month in which it was made
     if item.period_kind in (None, "month") or not is_of_payments or _is_dated(draft, sheet):
         return draft
-    whole, is_partial = set(range(period.start.month, period.end.month + 1)), True
+    whole, is_partial = period.months, True
     for text in texts:
         parsed = sheet.read(text)
         if not text.is_of_time or parsed.is_a_day or _SO_FAR.search(text.value):
@@ -108,11 +117,11 @@ def _titles(texts: Sequence[SheetText]) -> str:
 
 def _is_titled(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> bool:
     """Return whether the title names the table's own village."""
-    return draft.village in villages_in(sheet.context.context.directory, _titles(texts))
+    return draft.village in villages_in(sheet.index, _titles(texts))
 
 
 def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    index, village = sheet.context.context.directory, draft.village
+    index, village = sheet.index, draft.village
     if village.kind not in ("village", "community"):
         return
     is_titled = _is_titled(draft, texts, sheet)
@@ -177,10 +186,7 @@ def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
     # Only the dates of its rows can show that a part of a longer time is meant.
     is_exact = is_list and not _is_dated(draft, sheet) and period.kind != "day"
     is_requested = requested.period is not None and not requested.is_proposed
-    period_months, stated = (
-        set(range(period.start.month, period.end.month + 1)),
-        [(t, sheet.read(t)) for t in texts],
-    )
+    period_months, stated = period.months, [(text, sheet.read(text)) for text in texts]
     stated = [(text, parsed) for text, parsed in stated if text.is_of_time and not parsed.is_a_day]
     matching_text = next(
         (t for t, parsed in stated if parsed.months_in(period.start.year) == period_months), None
@@ -216,7 +222,7 @@ def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
 
 
 def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    scheme, index = draft.item.schemes.get(draft.slug), sheet.context.context.directory
+    scheme, index = draft.item.schemes.get(draft.slug), sheet.index
     if scheme is None:
         return
     schemes = {name for versions in index.items.values() for name in versions[-1].schemes.values()}
@@ -247,3 +253,65 @@ def _not_final(_draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
         is_chosen = text.is_name or (text.where is Where.TAB and sheet.context.asked.sheet)
         if not is_chosen and (match := _NOT_FINAL.search(text.text)):
             yield sheet.finding("sheet-not-final", text, word=match[1])
+
+
+def _column_conflicts(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
+    """Yield an error for each column that names another village of the county or another period.
+
+    Groups may be named after a neighbour where the title names the table's own village.
+    """
+    index, grid, village = sheet.index, sheet.grid, draft.village
+    records = [record for record in draft.records if record.row < len(grid.rows) and not record.is_opening]
+    table = next((table for table in sheet.tables if records and records[0].row in table.rows), None)
+    imported_columns = {column for block in draft.columns for column in block.values()}
+    reported = {found.cell.rstrip(digits) for found in draft.findings if found.finding.is_error}
+    # Only an answer given in this import is about these very rows.
+    answered = set(map(normalise_label, sheet.context.context.confirmed(None, draft.item.name).columns))
+    is_of_persons = draft.item.schema.name_of("person") is not None
+    has_known_village = village.kind not in ("village", "community") or any(
+        record.village for record in records
+    )
+    if not has_known_village and not _is_titled(draft, texts, sheet):
+        yield from islice(_other_groups(draft, sheet), 1)
+    for heading in table.heading.labels if table else ():
+        label = normalise_label(heading.text)
+        if heading.column in imported_columns or column_name(heading.column) in reported or label in answered:
+            continue
+        rows = {grid.rows[record.row][heading.column].text: record.row for record in reversed(records)}
+        # A ledger or a contract may well name a neighbour as the other party.
+        is_of_place = not has_known_village and (is_of_persons or _OF_PLACE.search(label))
+        is_of_time = draft.item.layout != "ledger" and (
+            _OF_ANY_PERIOD.search(label) or (is_of_persons and _OF_PAID_PERIOD.search(label))
+        )
+        for value, row in reversed(rows.items()):
+            named = index.villages_called(value) if is_of_place else []
+            named = [other for other in named if other.kind in ("village", "community")]
+            # Under any other heading, 竹园 may be a group or a person.
+            if named and village not in named and (named[0].name in value or _OF_PLACE.search(label)):
+                code, one, other = "sheet-village-conflict", village.name, named[0].name
+            elif is_of_time and not _fits_period(value, label, draft, sheet):
+                code, one, other = "sheet-period-conflict", draft.period.title, written_time(value) or label
+            else:
+                continue
+            yield sheet.context.reporter.finding(code, row, heading.column, one=one, other=as_quoted(other))
+            break
+
+
+def _other_groups(draft: ParsedTable, sheet: _Sheet) -> Iterator[CellFinding]:
+    column, village = draft.item.schema.name_of("group") or "", draft.village
+    for group, row in {record.cells.get(column, ""): record.row for record in draft.records}.items():
+        name = GROUP.sub("", normalise_label(group))
+        named = read_part(name, sheet.index).villages if name else ()
+        if named and village not in named:
+            yield sheet.context.reporter.finding(
+                "sheet-village-conflict", row, one=village.name, other=named[0].name
+            )
+
+
+def _fits_period(value: str, label: str, draft: ParsedTable, sheet: _Sheet) -> bool:
+    """Return whether a cell states no time outside the table's period; its heading may hold the unit."""
+    unit = "季度" if "季" in label else "月" if "月" in label else ""
+    parsed = read_part(value + unit if value.isalnum() and len(value) <= 2 else value, sheet.index)
+    period = draft.period
+    months = parsed.months_in(period.start.year) if period.kind != "day" else set()
+    return parsed.admits(period) and months <= period.months

@@ -196,7 +196,7 @@ def _by_balance(draft: BlockDraft, amount: HeadingLabel, changes: Mapping[int, D
                     text[1:] if text[0] == "-" else f"-{text.lstrip('+')}"
                 )
         elif figure > 0 and text[0] != "+" and not (row in ends and balances.get(row) == figure):
-            draft.plan.findings.append(draft.reporter.finding("sheet-side-open", row, amount.column))
+            draft.report("sheet-side-open", row, amount.column)
 
 
 def _by_marks(

@@ -204,7 +204,7 @@ def _account_column(draft: BlockDraft) -> tuple[HeadingLabel | None, dict[int, s
 
 def _refuse(draft: BlockDraft, row: int) -> int:
     """Report the list once, and read none of it: every other finding would be of a doubled entry."""
-    draft.plan.findings.append(draft.reporter.finding("sheet-vouchers", row))
+    draft.report("sheet-vouchers", row)
     for label in list(draft.unplaced):
         draft.leave(label, _("凭证表，没有读入"))
     for line in draft.table.rows:
@@ -263,9 +263,7 @@ def _check_and_skip_totals(draft: BlockDraft, lines: VoucherLines, rows: Sequenc
                     "counted": sums[-1],
                     "column": draft.heading(label),
                 }
-                draft.plan.findings.append(
-                    draft.reporter.finding("sheet-total", row, label.column, under=None, **message_args)
-                )
+                draft.report("sheet-total", row, label.column, **message_args)
         _skip_row(draft, row, _("{word}：借贷两方的合计，不是收入和支出").format(word=word))
 
 

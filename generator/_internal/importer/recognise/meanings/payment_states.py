@@ -126,9 +126,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
         message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
         row_code = "sheet-paid-differs" if row in differing else code
-        draft.plan.findings.append(
-            draft.reporter.finding(row_code, row, label.column, under=None, **message_args)
-        )
+        draft.report(row_code, row, label.column, **message_args)
     return bool(rows)
 
 
@@ -171,9 +169,7 @@ def report_summary_states(draft: BlockDraft) -> None:
         figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
         if any(figures) and not (min(figures) < 0 and says_reversal(text)):
             cell = answer_address(draft.reporter.sheet, row, label.column)
-            draft.plan.findings.append(
-                draft.reporter.finding("sheet-summary-state", row, label.column, state=match[0], cell=cell)
-            )
+            draft.report("sheet-summary-state", row, label.column, state=match[0], cell=cell)
 
 
 def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str]:

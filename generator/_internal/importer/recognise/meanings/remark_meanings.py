@@ -78,9 +78,7 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
             if closing is not None:
                 _ask(draft, "sheet-remark-meaning", row, label, unmatched)
             elif row + 1 not in error_lines:
-                draft.plan.findings.append(
-                    draft.reporter.finding("sheet-remark-sum", row, label.column, sum=unmatched)
-                )
+                draft.report("sheet-remark-sum", row, label.column, sum=unmatched)
 
 
 def _unmatched_amount(draft: BlockDraft, row: int, text: str) -> str:
@@ -117,7 +115,7 @@ def _other_meaning(draft: BlockDraft, text: str) -> str:
 
 def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str) -> None:
     cell = answer_address(draft.reporter.sheet, row, label.column)
-    draft.plan.findings.append(draft.reporter.finding(code, row, label.column, state=state, cell=cell))
+    draft.report(code, row, label.column, state=state, cell=cell)
 
 
 def note_unread_remarks(reading: TableReading) -> Iterator[CellFinding]:
