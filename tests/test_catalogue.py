@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 
-from generator._internal.git.remote.push_outcome import FORMER_SENTENCES
+from generator._internal.git.remote.push_outcome import FORMER_NOT_BACKED_UP, FORMER_SENTENCES
 from generator._internal.messages import WORDING, Wording
 from tests.catalogue import MARKS, POT, ROOT, extract_catalogue
 
@@ -94,7 +94,6 @@ _DATA_MODULES = {
     "site/downloads/list_totals.py",
     "desk/accounts/passwords.py",
     "desk/submissions/merged_submissions.py",
-    "desk/submissions/plain_words.py",
     "desk/sync/hand_back.py",
     "desk/web/board/spoken_figures.py",
     "desk/web/retention/clean_up.py",
@@ -108,6 +107,7 @@ _DATA = {
     "原表未注明",
     "张贴止",
     *FORMER_SENTENCES,
+    FORMER_NOT_BACKED_UP,
     "现金",
     "某某",
     "已",

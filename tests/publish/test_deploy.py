@@ -14,7 +14,7 @@ import pytest
 
 from generator._internal.commands.common_options import effective_date
 from generator._internal.commands.server.deploy_county import DeployJob, deploy_county
-from generator._internal.git.remote.push_outcome import STATUS, Outcome, read_outcome
+from generator._internal.git.remote.push_outcome import STATUS, Outcome, lacks_backup, read_outcome
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
 from generator._internal.system.file_lock import file_lock
@@ -308,3 +308,13 @@ def test_a_pipeline_has_frictionless_validate_what_was_pushed(county, capsys):
 
     assert county.deploy(is_pipeline=True) == (Outcome.PUBLISHED, 0)
     assert "[frictionless-schema]" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("line", "has_failed"),
+    [(f"{STATUS}not-backed-up", True), ("没有备份好：磁盘满了", True), ("「没有备份好：」不是金额", False)],
+)
+def test_a_failed_backup_is_read_beside_the_outcome(line: str, has_failed: bool):
+    output = [f"remote: {STATUS}published", f"remote: {line}  "]
+
+    assert (read_outcome(output), lacks_backup(output)) == (Outcome.PUBLISHED, has_failed)

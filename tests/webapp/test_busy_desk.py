@@ -13,8 +13,10 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.desk.submissions.plain_words import plain_words
 from generator._internal.desk.submissions.submission_service import SubmissionStatus
 from generator._internal.desk.web.keyed_cache import KeyedCache
+from generator._internal.git.repository import GitRefusedError
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import git, hand_in, lean_git_county, ledger, waiting, work_of
 from tests.support.desk.county import PASSPHRASE, after, new_county
@@ -140,3 +142,22 @@ def test_broken_settings_are_named_in_the_log_and_not_on_the_page(
 
     assert (page.status, "技术人员" in page.text, TECHNICAL.search(page.text)) == (503, True, None)
     assert "county.yaml" in capsys.readouterr().err
+
+
+def test_what_git_refuses_is_in_the_log_and_not_on_the_page(
+    desk: Desk, county: Path, capsys: pytest.CaptureFixture[str]
+):
+    clerk = desk.person("clerk")
+    sheet = clerk.put_in("账.csv", ledger())
+    git(county, "switch", "--detach")
+
+    page = hand_in(clerk, sheet)
+
+    assert "技术人员" in page.text and not TECHNICAL.search(page.text)
+    assert "git switch" in capsys.readouterr().err
+
+
+def test_a_refusal_reaches_the_clerk_whatever_words_it_quotes():
+    message = "没有「远端村」这个村或乡镇"
+
+    assert plain_words(GitRefusedError(message)) == message

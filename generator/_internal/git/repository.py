@@ -32,7 +32,19 @@ _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
 
 
 class GitRefusedError(Exception):
-    """An operation was refused; the message is meant for the user."""
+    """An operation was refused; ``message`` says why in words for anybody, where there are such.
+
+    ``detail`` says it for whoever runs the machine, and is then the error's text. The county's desk logs it.
+    """
+
+    def __init__(self, message: str = "", *, detail: str = "") -> None:
+        super().__init__(detail or message)
+        self.message, self.detail = message, detail
+
+
+def busy_error(detail: str) -> GitRefusedError:
+    """Return the error for a repository that another program is writing to."""
+    return GitRefusedError(_("这会儿正忙，没有办成，已经保存的内容都在。请过一会儿再按一次。"), detail=detail)
 
 
 def damaged_key_error() -> GitRefusedError:
@@ -83,7 +95,7 @@ class Repository:
 
     def __init__(self, repo_root: Path) -> None:
         if not has_git():
-            raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
+            raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
         self.repo_root = repo_root
         self.store = Path(git_text(repo_root, "rev-parse", "--absolute-git-dir"))
 
@@ -92,20 +104,20 @@ class Repository:
         busy = [name for name in _UNFINISHED_OPERATIONS if (self.store / name).exists()]
         if busy:
             raise GitRefusedError(
-                _("{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。").format(
-                    folder=self.repo_root.name
-                )
+                detail=_(
+                    "{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。"
+                ).format(folder=self.repo_root.name)
             )
         branch = git_output(self.repo_root, "symbolic-ref", "--quiet", "HEAD")
         if branch is None:
             raise GitRefusedError(
-                _("{folder} 现在不在任何分支上（游离的 HEAD），请管理员先用 git switch 回到主分支。").format(
-                    folder=self.repo_root.name
-                )
+                detail=_(
+                    "{folder} 现在不在任何分支上（游离的 HEAD），请管理员先用 git switch 回到主分支。"
+                ).format(folder=self.repo_root.name)
             )
         if self.find(branch) is None:
             raise GitRefusedError(
-                _(
+                detail=_(
                     "{folder} 还没有一次提交。请管理员先把现有内容提交一次"
                     "（git add . 和 git commit），再来用。"
                 ).format(folder=self.repo_root.name)
@@ -240,11 +252,12 @@ class Repository:
                 time.sleep(_PAUSE)
             if result.returncode and self.dirty_paths(paths):
                 raise GitRefusedError(
-                    _(
+                    _("已经记进历史，但文件夹里的文件没有跟着更新。请告诉县里的技术人员。"),
+                    detail=_(
                         "已经记进历史，但文件夹里的文件没有跟着更新（可能正被别的程序占用）。"
                         "请关掉打开这些文件的程序，再请管理员运行 "
                         "git restore --staged --worktree 更新：{files}"
-                    ).format(files="、".join(names))
+                    ).format(files="、".join(names)),
                 )
 
     def is_locked(self) -> bool:

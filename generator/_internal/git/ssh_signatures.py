@@ -17,16 +17,16 @@ from generator._internal.programs.run_program import run_program
 PURGE = "cunwu-purge"
 _PROBE = b"cunwu"
 _LITERAL = ("ssh-", "ecdsa-", "sk-")
-_OTHER_USE = N_("这把密钥没有获准签署这类内容（见 allowed_signers 的 namespaces）")
+_OTHER_USE = "not permitted for use"
+_UNLISTED = N_("签名所用的密钥不在名单里")
 # Phrases in ssh-keygen's output, each with our message for it.
 _CAUSES = (
     ("namespace does not match", N_("签名是为别的用途做的")),
-    ("not permitted for use", _OTHER_USE),
+    (_OTHER_USE, N_("这把密钥没有获准签署这类内容（见 allowed_signers 的 namespaces）")),
     ("expired", N_("签名所用的密钥已过有效期")),
     ("not yet valid", N_("签名所用的密钥还没有生效")),
     ("revoked", N_("签名所用的密钥已经作废")),
     ("incorrect signature", N_("内容与签名不符，签名后被改动过")),
-    ("no principal matched", N_("签名所用的密钥不在名单里")),
 )
 
 
@@ -41,6 +41,7 @@ class Verdict:
     problem: str = ""
     is_stranger: bool = False
     is_expired: bool = False
+    is_for_other_use: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,13 +80,13 @@ def find_signer(root: Path, key: Path | None, allowed: Path, namespace: str = PU
     names = result.stdout.decode("utf-8", "replace").split("\n")[0]
     name = names.split(",")[0].strip() if result.returncode == 0 else ""
     if not name:
-        problem = _cause(result) or _("签名所用的密钥不在名单里")
-        if problem == _("签名所用的密钥不在名单里"):
+        problem = _cause(result)
+        if not problem:
             advice = _('{problem}。请添一行：名称 namespaces="{namespace}" 公钥，提交并推送')
-            problem = advice.format(problem=problem, namespace=namespace)
+            problem = advice.format(problem=_(_UNLISTED), namespace=namespace)
         raise SetupError(problem, file=signers_file)
     verdict = verify_signature(_PROBE, signature, name, allowed, namespace)
-    if verdict.problem == _(_OTHER_USE):
+    if verdict.is_for_other_use:
         problem = _(
             "「{name}」的密钥登记过，但那一行的 namespaces 里没有 {namespace}，没有获准签署这类内容。"
             '请在引号里添上，如 namespaces="git,{namespace}"，提交并推送'
@@ -124,7 +125,7 @@ def verify_signature(
     output = _output(result)
     is_expired = "key has expired" in output
     is_stranger = not is_expired and _is_unlisted(signature, allowed)
-    return Verdict(False, _cause(result) or unknown, is_stranger, is_expired)
+    return Verdict(False, _cause(result) or unknown, is_stranger, is_expired, _OTHER_USE in output)
 
 
 def _is_unlisted(signature: bytes, allowed: Path) -> bool:

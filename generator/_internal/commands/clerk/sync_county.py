@@ -18,7 +18,7 @@ from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of
-from generator._internal.git.remote.push_outcome import Outcome, read_outcome, without_status
+from generator._internal.git.remote.push_outcome import Outcome, lacks_backup, read_outcome, without_status
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote
 from generator._internal.git.remote.remote_sync import (
     CARRIED,
@@ -99,8 +99,7 @@ def _sync(root: Path, address: str) -> bool:
     if upstream != main:
         unsynced.append(off_main(repo_root, main))
     said = "\n".join((output, *private_sync.server_output))
-    # After a push the server backs up only to replace the backups that hold what was just erased.
-    if _("没有备份好：{problem}").format(problem="") in said:
+    if lacks_backup(said.splitlines()):
         unsynced.append(
             _("送到了，但服务器没有备份好，清除的内容可能还在以前的备份里：请管理员运行 cunwu doctor")
         )

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.git.remote.push_outcome import NOT_BACKED_UP
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.restic import local_folder, without_password
@@ -78,6 +79,8 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             return
         done = make_backup(state, home_folder, datetime.now(UTC))
     except SetupError as problem:
+        if if_erased:
+            click.echo(NOT_BACKED_UP)
         raise HaltError(_("没有备份好：{problem}").format(problem=problem)) from None
     click.echo(
         _(

@@ -15,7 +15,7 @@ from generator._internal.config.people import (
 from generator._internal.desk.admission.admission_request import AdmissionRequest
 from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_role
 from generator._internal.desk.submissions.record_roots import RecordRoots
-from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.locked_keys import UnlockedKey
@@ -75,7 +75,9 @@ class ReviewerLists:
         except SetupError:
             is_listed = False
         if not is_listed:
-            raise GitRefusedError(_("{file} 的写法特别，不能自动加上，请管理员手工添加").format(file=FILE))
+            raise GitRefusedError(
+                detail=_("{file} 的写法特别，不能自动加上，请管理员手工添加").format(file=FILE)
+            )
         text = f"{_('登记审核人')}：{person.role}\n\n{_('名称')}: {person.name}\n"
         text += f"{_('批准')}: {consent}\n" if consent else ""
         reject_personal_data(self._record_roots, {FILE: after}, text, author.moment.date())
@@ -87,7 +89,9 @@ class ReviewerLists:
         repository, file = self._record_roots.main_repository, self._files()[0]
         after = without_person(repository.read([f"{base}:{file}"])[0] or b"", person.name)
         if after is None:
-            raise GitRefusedError(_("{file} 的写法特别，不能自动去掉，请管理员手工删去").format(file=FILE))
+            raise GitRefusedError(
+                detail=_("{file} 的写法特别，不能自动去掉，请管理员手工删去").format(file=FILE)
+            )
         text = (
             f"{_('停用审核人的密钥')}：{person.role}\n\n{_('名称')}: {person.name}\n{_('原因')}: {reason}\n"
         )
@@ -104,7 +108,7 @@ class ReviewerLists:
             if repository.move([(branch, commit_on(tip), tip)], "enrol"):
                 repository.follow(self._files(), tip)
                 return
-        raise GitRefusedError(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
+        raise busy_error(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
 
     def _entries(self, commit: str) -> Entries:
         return read_entries(self._record_roots.main_repository, commit, self._files())

@@ -34,7 +34,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
 from generator._internal.desk.submissions.submit import last_role, refuse_outside
 from generator._internal.git.remote.submission_refs import WAITING
-from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
 from generator._internal.model.resource import RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
@@ -97,7 +97,7 @@ class Approval:
                 return find_submission(
                     self._record_roots.main_repository, self._contents_store, number
                 ).submission
-        raise GitRefusedError(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
+        raise busy_error(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
 
     def _tips(self) -> dict[Path, str]:
         """Return the tips of the main branches; taken before any reading, to detect concurrent commits."""
@@ -116,7 +116,9 @@ class Approval:
         tables = read.get(record.number)
         if not tables:
             raise GitRefusedError(
-                _("这份提交不完整：里面的个人名单不在这台电脑上，或位置不对。请在做提交的那台电脑上办理。")
+                detail=_(
+                    "这份提交不完整：里面的个人名单不在这台电脑上，或位置不对。请在做提交的那台电脑上办理。"
+                )
             )
         return tables
 
@@ -245,7 +247,7 @@ class Approval:
             if repository is None:
                 continue
             if repository.is_locked():
-                raise GitRefusedError(_("另一个 git 程序正在写这个仓库，请等它做完再试"))
+                raise busy_error(_("另一个 git 程序正在写这个仓库，请等它做完再试"))
             for _try in range(_MAX_ATTEMPTS):
                 dirty_paths = _files_with_changes_at_risk(plan, repository)
                 if not dirty_paths:
@@ -277,9 +279,9 @@ class Approval:
             )
             if repository.signer_of(plan.commit, allowed) != signature.person.name:
                 raise GitRefusedError(
-                    _("签名对不上：这台电脑上的密钥不是主分支名单（allowed_signers）里{role}的那一把").format(
-                        role=signature.person.role
-                    )
+                    detail=_(
+                        "签名对不上：这台电脑上的密钥不是主分支名单（allowed_signers）里{role}的那一把"
+                    ).format(role=signature.person.role)
                 )
 
     def _commit_message(

@@ -18,7 +18,7 @@ from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.ref_stamp import lock_files
 from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
-from generator._internal.git.repository import GitRefusedError, Repository
+from generator._internal.git.repository import GitRefusedError, Repository, busy_error
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -183,7 +183,7 @@ def _delete_leftovers(repository: Repository, before: _Refs, now: _Refs, main_re
 def move_or_refuse(repository: Repository, moves: list[tuple[str, str, str]]) -> None:
     """Move refs as ``Repository.move`` does; raises GitRefusedError where that fails."""
     if not repository.move(moves, "desk"):
-        raise GitRefusedError(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
+        raise busy_error(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
 
 
 def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:

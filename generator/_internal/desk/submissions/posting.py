@@ -36,7 +36,7 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.submissions.submission_status import find_submission, finished_by_village
 from generator._internal.git.ref_stamp import file_stamp
-from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, busy_error
 from generator._internal.messages import _
 from generator._internal.records.publications_file import kept_register
 
@@ -166,7 +166,7 @@ class Postings:
         record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))
         repository = record_root.repository
         if repository is None:
-            raise GitRefusedError(_("公开登记簿不在 git 仓库里，请管理员直接填写"))
+            raise GitRefusedError(detail=_("公开登记簿不在 git 仓库里，请管理员直接填写"))
         tip = repository.tip(repository.branch())
         files: dict[str, bytes] = {}
         for path, location in zip(stored.message.paths, locations, strict=True):
@@ -191,7 +191,7 @@ class Postings:
             author = CommitAuthor(person.role, moment)
             commit = repository.commit(tip, files, text, author, parents=(tip,), key=key)
         if not repository.move([(repository.branch(), commit, tip)], number):
-            raise GitRefusedError(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
+            raise busy_error(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
         repository.follow(list(files), tip)
 
 

@@ -137,10 +137,10 @@ def reject_personal_data(
     candidates += scan_message(message)
     leaks = [leak for leak in allowlist.keep(candidates, day) if leak.is_error]
     if leaks:
-        raise GitRefusedError(_leak_message(leaks))
+        raise _leak_error(leaks)
 
 
-def _leak_message(leaks: list[Leak]) -> str:
+def _leak_error(leaks: list[Leak]) -> GitRefusedError:
     leak = leaks[0]
     wording = WORDING[f"private-{leak.kind}"]
     where = [leak.file or _("提交说明")]
@@ -149,7 +149,9 @@ def _leak_message(leaks: list[Leak]) -> str:
     if leak.column:
         where.append(f"「{leak.column}」")
     where.append(describe_location(leak.sheet, leak.where))
-    message = f"{' '.join(part for part in where if part)}：{_(wording.message)}。{_(wording.hint)}"
-    if len(leaks) > 1:
-        message += _("（还有 {count} 处）").format(count=len(leaks) - 1)
-    return _("没有提交，里面有不该公开的个人信息。") + message
+    found = (
+        _("没有提交，里面有不该公开的个人信息。") + f"{' '.join(filter(None, where))}：{_(wording.message)}。"
+    )
+    more = _("（还有 {count} 处）").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
+    detail = found + _(wording.hint) + more if wording.at_desk else ""
+    return GitRefusedError(found + _(wording.at_desk or wording.hint) + more, detail=detail)

@@ -208,10 +208,10 @@ def _find_roots(config: CountyConfig) -> Iterator[RecordRoot]:
     settings = config.settings
     repo_root = repository_root(config.root)
     if not has_git():
-        raise GitRefusedError(_("没有安装 git，不能提交。请安装 git 后再试。"))
+        raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
     if repo_root is None:
         raise GitRefusedError(
-            _(
+            detail=_(
                 "{folder} 不在 git 仓库里，提交没有地方存。请管理员在这个文件夹里运行 "
                 "git init、git add . 和 git commit，再来用。"
                 "生成的文件（build/、site/）和不公开的目录，要先写进 .gitignore。"

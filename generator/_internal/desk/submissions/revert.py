@@ -44,7 +44,7 @@ from generator._internal.desk.submissions.submission_message import (
 )
 from generator._internal.desk.submissions.submission_status import SubmissionRecord, find_submission
 from generator._internal.git.remote.submission_refs import WAITING
-from generator._internal.git.repository import CommitAuthor, GitRefusedError
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, busy_error
 from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.publications_file import kept_register
@@ -175,7 +175,7 @@ class Revert:
                 archived = repository.commit(tip, {}, text, author, parents=(tip,), key=key)
             refs = [(done_ref(kind, number), archived, ""), (f"{WAITING}{number}", "", tip)]
             if not repository.move(refs, number):
-                raise GitRefusedError(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
+                raise busy_error(_("没有办成，另一个程序正在写这个仓库，请稍后再试"))
 
     def _revert_signed(
         self,
@@ -245,7 +245,7 @@ class Revert:
             assert repository is not None
             commit = repository.commit(tip, files, text, author, parents=(tip,), key=signature.key)
             if not repository.move([(repository.branch(), commit, tip)], number):
-                raise GitRefusedError(_("没有撤回，另一个程序正在写这个仓库，请稍后再试"))
+                raise busy_error(_("没有撤回，另一个程序正在写这个仓库，请稍后再试"))
         write_files(restored_lists)
         for record_root, tip, files in plans:
             assert record_root.repository is not None
@@ -299,7 +299,7 @@ class Revert:
             return []
         contents = self._contents_store.read([(stored.number, stored.commit, stored.message)])
         if stored.number not in contents:
-            raise GitRefusedError(_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
+            raise GitRefusedError(detail=_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
         lists = (table for table in contents[stored.number] if not table.sheet.is_nil)
         parties = self._contents_store.parties(stored.number, stored.commit, contents[stored.number])
         # Those of an approval on another machine were never written here.

@@ -102,7 +102,9 @@ class Reviewers:
             )
         if not self._key_path(name).is_file():
             raise GitRefusedError(
-                _("这台电脑上没有{role}的签名密钥，请在登记时用的那台电脑上审核").format(role=person.role)
+                detail=_("这台电脑上没有{role}的签名密钥，请在登记时用的那台电脑上审核").format(
+                    role=person.role
+                )
             )
         return person
 
@@ -219,7 +221,7 @@ def require_saved(repository: Repository, files: Iterable[str], shown: Callable[
 def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
     """Return the error that refuses to overwrite files with uncommitted changes."""
     return GitRefusedError(
-        _(
+        detail=_(
             "这些文件在这台电脑上有没提交的改动，不能覆盖，什么也没有动。请管理员先提交或还原，再来办：{files}"
         ).format(files="、".join(files))
     )

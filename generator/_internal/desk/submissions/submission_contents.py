@@ -154,7 +154,9 @@ class SubmissionContents:
         merge = merge_commit_of(record_root, number)
         if merge is None:
             raise GitRefusedError(
-                _("这次提交里的个人名单不在这台电脑上，请在做提交的那台电脑上办理，或把名单的包也带来。")
+                detail=_(
+                    "这次提交里的个人名单不在这台电脑上，请在做提交的那台电脑上办理，或把名单的包也带来。"
+                )
             )
         return merge
 

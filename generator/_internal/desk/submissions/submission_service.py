@@ -143,7 +143,7 @@ class SubmissionService:
         """Return a refusal in the words of this desk; raises OSError if a full disk is behind it."""
         require_room(self.root)
         if self._is_county_desk:
-            refusal.args = (plain_words(str(refusal)),)
+            refusal.args, refusal.detail = (plain_words(refusal),), ""
         return refusal
 
     def _look_for_changes(self) -> None:

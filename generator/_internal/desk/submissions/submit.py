@@ -52,7 +52,7 @@ from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.git.purge.purge_record import line_digests, list_records, read_purge_record
 from generator._internal.git.remote.submission_refs import BRANCH, WAITING
-from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository
+from generator._internal.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.period import read_stem
@@ -459,7 +459,7 @@ def _commit(repository: Repository, files: Mapping[str, bytes], text: str, autho
 def _create_branch(repository: Repository, number: str, commit: str) -> None:
     ref = f"{WAITING}{number}"
     if not repository.move([(ref, commit, "")], number) and repository.find(ref) != commit:
-        raise GitRefusedError(_("没有交上去，另一个程序正在写这个仓库，请稍后再按一次"))
+        raise busy_error(_("没有交上去，另一个程序正在写这个仓库，请稍后再按一次"))
 
 
 def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
@@ -480,4 +480,4 @@ def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
             commit_new_files(repository.repo_root, new, _("新建{villages}").format(villages=village.name))
         except SetupError as error:
             text = _("{village}还没有提交过，这次也没有提交成，请管理员查看：{problem}")
-            raise GitRefusedError(text.format(village=village.name, problem=error.problem)) from None
+            raise GitRefusedError(detail=text.format(village=village.name, problem=error.problem)) from None

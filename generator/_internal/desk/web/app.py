@@ -183,7 +183,7 @@ def _register_error_handlers(app: Flask) -> None:
 
     def refused(error: Exception) -> Response:
         is_plain = current_context().county_desk is not None
-        return problem_page(409, _("没有办成"), plain_words(str(error)) if is_plain else str(error))
+        return problem_page(409, _("没有办成"), plain_words(error) if is_plain else str(error))
 
     def setup_error(error: Exception) -> Response:
         context = current_context()

@@ -323,7 +323,7 @@ class AppContext:
         try:
             return self.submissions(), ""
         except GitRefusedError as refused:
-            return [], plain_words(str(refused)) if self.county_desk else str(refused)
+            return [], plain_words(refused) if self.county_desk else str(refused)
 
     def hides(self, snapshot: CountySnapshot) -> Callable[[str], bool]:
         """Return the function that says whether a text is personal."""

@@ -11,6 +11,8 @@ from enum import StrEnum
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK
 
 STATUS = "cunwu-status: "
+# Follows the outcome where the backups that hold what was just erased could not be replaced.
+NOT_BACKED_UP = f"{STATUS}not-backed-up"
 
 
 class Outcome(StrEnum):
@@ -48,6 +50,7 @@ FORMER_SENTENCES = {
     "== 登记": Outcome.PUBLISHED,
     "== 生成": Outcome.STARTED,
 }
+FORMER_NOT_BACKED_UP = "没有备份好："
 
 
 def read_outcome(output: Iterable[str]) -> Outcome | None:
@@ -67,6 +70,12 @@ def is_unpublished(output: Iterable[str]) -> bool:
     """Return whether the lines of a push show a publication that failed or was cut off."""
     outcome = read_outcome(output)
     return outcome is not None and not outcome.is_served
+
+
+def lacks_backup(output: Iterable[str]) -> bool:
+    """Return whether the lines of a push show that the server's backup after an erasure failed."""
+    lines = (line.removeprefix("remote:").strip() for line in output)
+    return any(line.startswith((NOT_BACKED_UP, FORMER_NOT_BACKED_UP)) for line in lines)
 
 
 def without_status(output: Iterable[str]) -> list[str]:
