@@ -61,10 +61,10 @@ def test_slow_work_on_one_entry_of_a_cache_holds_up_no_other():
         return "照片"
 
     with ThreadPoolExecutor() as pool:
-        first = pool.submit(cache.get, "甲", bool, slowly)
+        first = pool.submit(cache.get, "甲", 1, slowly)
         assert has_begun.wait(60)
-        second = pool.submit(cache.get, "甲", bool, lambda: "又读了一遍")
-        other = cache.get("乙", bool, lambda: "账")
+        second = pool.submit(cache.get, "甲", 1, lambda: "又读了一遍")
+        other = cache.get("乙", 1, lambda: "账")
         may_end.set()
 
     assert (other, first.result(), second.result()) == ("账", "照片", "照片")
@@ -73,9 +73,9 @@ def test_slow_work_on_one_entry_of_a_cache_holds_up_no_other():
 def test_a_cache_lets_go_of_what_was_used_longest_ago():
     cache: KeyedCache[str] = KeyedCache(4, len)
     for key in ("甲", "乙", "甲", "丙"):
-        cache.get(key, bool, lambda: "旧的")
+        cache.get(key, 1, lambda: "旧的")
 
-    assert [cache.get(key, bool, lambda: "新") for key in ("甲", "乙")] == ["旧的", "新"]
+    assert [cache.get(key, 1, lambda: "新") for key in ("甲", "乙")] == ["旧的", "新"]
 
 
 @contextmanager

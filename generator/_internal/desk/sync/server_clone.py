@@ -10,13 +10,13 @@ from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot
 from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
 from generator._internal.desk.sync.hand_back import own_commits
-from generator._internal.desk.sync.sync import fetch_submissions
 from generator._internal.git.commit_messages import CommitMessage
 from generator._internal.git.ref_stamp import ref_stamp
 from generator._internal.git.remote.push_outcome import Outcome, read_outcome
 from generator._internal.git.remote.receipt_refs import PUBLISH
 from generator._internal.git.remote.remote_sync import (
     PushResult,
+    fetch,
     list_heads,
     push,
     refs_below,
@@ -88,7 +88,7 @@ class ServerClone:
 
     def known_refs(self) -> dict[str, str]:
         """Return the server's branches and archived submissions as last seen, by their names there."""
-        prefixes = {f"refs/remotes/{self.remote}/": WAITING, f"refs/remotes/cunwu-{self.remote}/": DONE}
+        prefixes = self._prefixes()
         return {
             name + ref.removeprefix(prefix): commit
             for ref, commit in refs_below(self.folder, *prefixes).items()
@@ -108,7 +108,8 @@ class ServerClone:
 
     def fetch(self) -> None:
         """Fetch the server's branches and archived submissions; raises ServerError."""
-        if not fetch_submissions(self.repository, self.remote):
+        refspecs = [f"+{name}*:{prefix}*" for prefix, name in self._prefixes().items()]
+        if not fetch(self.folder, self.remote, refspecs, is_trusted=True):
             raise self._unreachable()
 
     def push_branch(self, commit: str) -> PushResult:
@@ -144,6 +145,9 @@ class ServerClone:
         """Raise ServerError unless a push failed only because another came first."""
         if not result.is_behind and self.server_heads().get(self.upstream) == self.theirs():
             raise self._not_taken()
+
+    def _prefixes(self) -> dict[str, str]:
+        return {f"refs/remotes/{self.remote}/": WAITING, f"refs/remotes/cunwu-{self.remote}/": DONE}
 
     def _push(self, refspecs: Sequence[str], options: Sequence[str] = ()) -> PushResult:
         result = push(self.folder, self.remote, refspecs, seconds=_PUSH_SECONDS, options=options)

@@ -17,6 +17,7 @@ from generator._internal.desk.submissions.reviewers import Reviewers
 from generator._internal.desk.submissions.submission_message import parse_message
 from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.merge_remote import RemoteMerge
+from generator._internal.desk.sync.server_clone import ServerClone, ServerError
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.push_outcome import is_unpublished, without_status
@@ -83,13 +84,13 @@ class Sync:
         """
         require_private_root(self._record_roots.open())
         report: list[str] = []
-        private_sync = self._private_sync(self._remotes()[0][0])
+        private_sync = self._private_sync(self._clones()[0].record_root)
         private_sync.connect()
-        remotes = self._remotes()
+        clones = self._clones()
         self._server_output.clear()
         for _try in range(_TRIES):
-            for record_root, remote in remotes:
-                report += self._fetch(record_root, remote)
+            for clone in clones:
+                report += self._fetch(clone)
             # The server reports on publishing only when the main branch moves.
             has_new_commits = bool(self.unsent())
             try:
@@ -98,7 +99,7 @@ class Sync:
             except HaltError as problem:
                 raise GitRefusedError(str(problem)) from None
             self._server_output += private_sync.server_output
-            if all(self._send(record_root, remote) for record_root, remote in reversed(remotes)):
+            if all(map(self._send, reversed(clones))):
                 waiting = len(refs_below(self._record_roots.main_repository.repo_root, f"{WAITING}{BRANCH}"))
                 report.append(_("已送到县里"))
                 if waiting:
@@ -230,58 +231,47 @@ class Sync:
         )
         return "；".join(report)
 
-    def _remotes(self) -> list[tuple[RecordRoot, str]]:
-        remotes = []
+    def _clones(self) -> list[ServerClone]:
+        clones = []
         for record_root in self._record_roots.all():
             if record_root.repository is None:
                 continue
-            remote = remote_of(record_root.repository.repo_root, record_root.repository.branch())
-            if remote is not None:
-                remotes.append((record_root, remote))
+            record_root.repository.branch()  # refuses a repository that cannot take commits
+            if clone := ServerClone.of(record_root):
+                clones.append(clone)
             elif record_root.folder == self._record_roots.main_repository.repo_root:
                 raise GitRefusedError(_("这个仓库没有设置远端，推送不了。可以做成一个包，用优盘带到乡镇。"))
-        return remotes
+        return clones
 
-    def _fetch(self, record_root: RecordRoot, remote: str) -> list[str]:
+    def _fetch(self, clone: ServerClone) -> list[str]:
         """Fetch and merge from the remote, and return messages about what was new."""
-        repository = record_root.repository
-        assert repository is not None
-        if not fetch_submissions(repository, remote):
+        try:
+            clone.fetch()
+        except ServerError:
             raise GitRefusedError(
                 _("连不上远端，或没有权限，什么也没有送出。请检查网络；也可以做成一个包，用优盘带到乡镇。")
-            )
-        upstream = upstream_branch(repository.repo_root, repository.branch()).removeprefix(_HEADS)
-        theirs = repository.find(f"refs/remotes/{remote}/{upstream}")
-        count = 0 if theirs is None else self._remote_merge.take(record_root, theirs, is_trusted=True)
-        adopted = self.adopt(repository, remote)
-        report = (
-            [adopted]
-            if adopted and record_root.folder == self._record_roots.main_repository.repo_root
-            else []
-        )
+            ) from None
+        theirs = clone.theirs()
+        count = 0 if theirs is None else self._remote_merge.take(clone.record_root, theirs, is_trusted=True)
+        adopted = self.adopt(clone.repository, clone.remote)
+        report = [adopted] if adopted and clone.folder == self._record_roots.main_repository.repo_root else []
         return [*report, _("主线新增 {count} 次提交").format(count=count)] if count else report
 
-    def _send(self, record_root: RecordRoot, remote: str) -> bool:
+    def _send(self, clone: ServerClone) -> bool:
         """Push, and return False if the remote has moved on since the fetch."""
-        repository = record_root.repository
-        assert repository is not None
-        branch = repository.branch()
-        upstream = upstream_branch(repository.repo_root, branch)
-        waiting = refs_below(repository.repo_root, f"{WAITING}{BRANCH}")
-        archived = refs_below(repository.repo_root, DONE)
-        remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/{BRANCH}")
-        names = {_HEADS + ref.removeprefix(f"refs/remotes/{remote}/") for ref in remote_refs}
+        branch, remote, upstream = clone.repository.branch(), clone.remote, clone.upstream
+        waiting = refs_below(clone.folder, f"{WAITING}{BRANCH}")
+        archived = refs_below(clone.folder, DONE)
+        names = {ref for ref in clone.known_refs() if ref.startswith(f"{WAITING}{BRANCH}")}
         # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
         deletions = [f":{ref}" for ref in sorted(names - set(waiting))]
-        result = push(
-            repository.repo_root, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)]
-        )
+        result = push(clone.folder, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)])
         if result.is_behind:
             return False
         if upstream in result.refused:
             # Another push may have come first while the server checked this one.
-            seen = repository.find(f"refs/remotes/{remote}/{upstream.removeprefix(_HEADS)}")
-            if (list_heads(repository.repo_root, remote) or {}).get(upstream, seen) != seen:
+            seen = clone.theirs()
+            if (list_heads(clone.folder, remote) or {}).get(upstream, seen) != seen:
                 return False
         self._server_output += result.output_lines
         if result.is_declined:
@@ -296,7 +286,7 @@ class Sync:
             )
         if archived or deletions:
             # This push may fail: a host that accepts only branches already has what matters.
-            push(repository.repo_root, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
+            push(clone.folder, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
         return True
 
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
@@ -371,12 +361,6 @@ class Sync:
         moves = [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, *prefixes).items()]
         if moves:
             repository.move(moves, _BUNDLE_REMOTE)
-
-
-def fetch_submissions(repository: Repository, remote: str) -> bool:
-    """Fetch the branches and the archived submissions of ``remote``; return whether it answered."""
-    refspecs = (f"+{_HEADS}*:refs/remotes/{remote}/*", f"+{DONE}*:refs/remotes/cunwu-{remote}/*")
-    return fetch(repository.repo_root, remote, refspecs, is_trusted=True)
 
 
 def _why_declined(output_lines: Sequence[str]) -> str:

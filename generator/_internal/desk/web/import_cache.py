@@ -68,7 +68,6 @@ OUTSIDE = "sheet-village-outside"
 # Findings that the masked wording would fix.
 NAME_CODES = frozenset(f"private-{kind}" for kind in NAMED_KINDS)
 _QUESTIONS = ("sheet-column-missing", SIDES_QUESTION, ROWS_LOST, PART_OF_PERIOD, *HEADING_QUESTIONS)
-_CacheKey = tuple[Upload, int, date, TableSoFar | None]
 # Findings that the desk handles itself: its form gives the register line, approval writes the list
 # commitment, and the page shows what is replaced.
 IGNORED_CODES = frozenset({"sheet-register-open", "seal-missing", "seal-stale", "sheet-differs"})
@@ -170,9 +169,8 @@ def is_question(finding: CellFinding) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class _CachedImport:
-    """An import result, what it was made from, and the stats of its villages' files."""
+    """An import result, and the stats of its villages' files."""
 
-    made_from: _CacheKey
     imported: ImportedUpload
     stats: dict[Village, FileStats]
 
@@ -200,7 +198,7 @@ class ImportCache:
         key = (replace(upload, version=0, form={}, seen={}), snapshot.generation, day, so_far)
 
         def is_current(cached: _CachedImport) -> bool:
-            return cached.made_from == key and all(
+            return all(
                 village_stats(village, snapshot.config) == stats for village, stats in cached.stats.items()
             )
 
@@ -209,9 +207,9 @@ class ImportCache:
             _hold_outside_periods(report, snapshot.county)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
-            return _CachedImport(key, self._noted(ImportedUpload(upload, report, snapshot), so_far), stats)
+            return _CachedImport(self._noted(ImportedUpload(upload, report, snapshot), so_far), stats)
 
-        imported = self._cache.get(upload.key, is_current, make).imported
+        imported = self._cache.get(upload.key, key, make, is_current).imported
         if imported.upload.version == upload.version:
             return imported
         return self._noted(replace(imported, upload=upload), so_far)

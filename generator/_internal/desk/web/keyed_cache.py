@@ -14,6 +14,7 @@ _Value = TypeVar("_Value")
 @dataclass(slots=True)
 class _Slot(Generic[_Value]):
     value: _Value | None = None
+    made_from: object = None
     weight: int = 0
     users: int = 0
     lock: threading.Lock = field(default_factory=threading.Lock)
@@ -27,17 +28,23 @@ class KeyedCache(Generic[_Value]):
         self._lock = threading.Lock()
         self._slots: OrderedDict[Hashable, _Slot[_Value]] = OrderedDict()
 
-    def get(self, key: Hashable, is_current: Callable[[_Value], bool], make: Callable[[], _Value]) -> _Value:
-        """Return the value of ``key``, made anew unless it ``is_current``; one thread at a time makes it."""
+    def get(
+        self,
+        key: Hashable,
+        made_from: object,
+        make: Callable[[], _Value],
+        is_current: Callable[[_Value], bool] = lambda _value: True,
+    ) -> _Value:
+        """Return a key's value; unless it is current and ``made_from`` the same, one thread makes it."""
         with self._lock:
             slot = self._slots.setdefault(key, _Slot())
             self._slots.move_to_end(key)
             slot.users += 1
         try:
             with slot.lock:
-                if slot.value is None or not is_current(slot.value):
+                if slot.value is None or slot.made_from != made_from or not is_current(slot.value):
                     slot.value, slot.weight = None, 0
-                    slot.value = make()
+                    slot.value, slot.made_from = make(), made_from
                     slot.weight = self._weigh(slot.value)
                 return slot.value
         finally:

@@ -56,14 +56,6 @@ class _SiteRenderers:
     lock: threading.Lock = field(default_factory=threading.Lock)
 
 
-@dataclass(frozen=True, slots=True)
-class _Preview:
-    """The files of a preview, less the theme's, and what they were made from."""
-
-    made_from: object
-    files: dict[str, bytes]
-
-
 class Previewer:
     """Renders previews; one that is at hand waits for no other. Renderers are set up once a snapshot."""
 
@@ -73,8 +65,8 @@ class Previewer:
         self._rendering = threading.Lock()
         self._renderers: _SiteRenderers | None = None
         self._histories = KeptHistories()
-        self._cache: KeyedCache[_Preview] = KeyedCache(
-            _CACHED_BYTES, lambda preview: _BYTES_OF_ANY + sum(map(len, preview.files.values()))
+        self._cache: KeyedCache[dict[str, bytes]] = KeyedCache(
+            _CACHED_BYTES, lambda files: _BYTES_OF_ANY + sum(map(len, files.values()))
         )
 
     def files(
@@ -97,15 +89,15 @@ class Previewer:
             folders = (one.folder for one in snapshot.county.villages)
             return self._histories.of(village.folder, folders, snapshot.config)
 
-        def make() -> _Preview:
+        def make() -> dict[str, bytes]:
             with self._rendering:
                 sites = [
                     _render_village(renderers, change, read(change.village), history(change.village), day)
                     for change in changes
                 ]
-            return _Preview(made_from, {path: content for site in sites for path, content in site.items()})
+            return {path: content for site in sites for path, content in site.items()}
 
-        return self._cache.get(kept_as, lambda preview: preview.made_from == made_from, make).files
+        return self._cache.get(kept_as, made_from, make)
 
     def asset(self, path: str, snapshot: CountySnapshot) -> bytes | None:
         """Return a file of the theme, which all previews share; None for any other path."""

@@ -23,7 +23,6 @@ _Read = Callable[[Village, CountyConfig], Package]
 class _Kept:
     """A village as it was read, and its last check with what was staged for that."""
 
-    made_from: object
     package: Package
     check: tuple[object, CheckedVillage] | None = None
 
@@ -51,8 +50,4 @@ class VillageCache:
 
     def _kept(self, village: Village, snapshot: CountySnapshot, read: _Read) -> _Kept:
         made_from = (village, snapshot.generation, village_stats(village, snapshot.config))
-        return self._cache.get(
-            village.folder,
-            lambda kept: kept.made_from == made_from,
-            lambda: _Kept(made_from, read(village, snapshot.config)),
-        )
+        return self._cache.get(village.folder, made_from, lambda: _Kept(read(village, snapshot.config)))

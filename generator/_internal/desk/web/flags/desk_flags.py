@@ -42,7 +42,7 @@ class DeskFlags:
     def __init__(self) -> None:
         self._lock, self._git_answers = threading.Lock(), memory_database()
         self._standing: _Standing | None = None
-        self._villages: KeyedCache[tuple[object, ExaminedVillage]] = KeyedCache(1, lambda _kept: 0)
+        self._villages: KeyedCache[ExaminedVillage] = KeyedCache(1, lambda _kept: 0)
         self._together: tuple[object, VillageFlags] | None = None
 
     def worklist(
@@ -102,12 +102,12 @@ class DeskFlags:
         config, history = standing.config, standing.histories[village.slug]
         inputs = (config, village, day, replace(history, head=""), _stats(village, config))
 
-        def make() -> tuple[object, ExaminedVillage]:
+        def make() -> ExaminedVillage:
             checked, timeline = check(village, snapshot, day), history.part()[1]
             of_files = read_corrections(checked, timeline, config)
-            return inputs, examine(corrected_books(checked, of_files, timeline, config))
+            return examine(corrected_books(checked, of_files, timeline, config))
 
-        found = self._villages.get(village.slug, lambda kept: kept[0] == inputs, make)[1]
+        found = self._villages.get(village.slug, inputs, make)
         standing.examined[village.slug] = found
         return found
 
