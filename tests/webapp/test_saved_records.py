@@ -35,11 +35,12 @@ def save_again(county: Path, register: Path) -> None:
     git(county, "commit", "-m", "另存")
 
 
-def imported(county: Path, text: str, *options: str) -> None:
+def imported(county: Path, text: str, *options: str) -> str:
     sheet = county.with_name("账.csv")
     sheet.write_text(text, "utf-8")
     done = cunwu("import", sheet, "--item", "finance", *options, cwd=county)
     assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
 
 
 def test_a_first_ledger_need_not_name_its_book(county: Path, folder: Path):
@@ -54,6 +55,17 @@ def test_the_next_month_continues_the_unnamed_book(county: Path, folder: Path):
     imported(county, f"青石村2026年3月收支\n{HEAD}3月3日,电费,,200\n")
 
     assert ",电费,,," in (folder / "2026-03.csv").read_text("utf-8")
+
+
+def test_a_book_without_a_name_is_given_none(county: Path, folder: Path, desk: Desk):
+    text = JANUARY.replace("800", "900")
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    sheet = clerk.put_in("账.csv", text.encode(), item="finance")
+    hand_in(clerk, sheet, reason="金额抄错")
+    review = supervisor.get(waiting(supervisor))
+
+    for shown in (review.text, imported(county, text, "--replace")):
+        assert "900.00" in shown and "未分账户" not in shown
 
 
 def test_the_same_sheet_again_changes_nothing(county: Path, folder: Path):

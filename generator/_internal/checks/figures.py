@@ -34,5 +34,5 @@ def series_prefix(series: Series, schema: TableSchema, by: Sequence[str]) -> str
     Personal columns are left out, so a person's series is identified only by the finding's line.
     """
     shown = [cell for name, cell in zip(by, series, strict=False) if not schema.field_named(name).privacy]
-    title = series_title(tuple(shown))
+    title = series_title(tuple(cell for cell in shown if cell not in schema.unnamed_book))
     return _("{series}：").format(series=title) if title else ""

@@ -118,6 +118,11 @@ class TableSchema:
         by_role = {field.role: field.name for field in reversed(self.fields)}
         object.__setattr__(self, "_by_role", by_role)
 
+    @property
+    def unnamed_book(self) -> tuple[str, ...]:
+        """Return the defaults that stand for an entity and an account which nobody named."""
+        return tuple(f.default for f in self.fields if f.default and f.role in ("entity", "account"))
+
     def field_named(self, name: str) -> Field:
         """Return the field called ``name``; KeyError when there is none."""
         for candidate in self.fields:

@@ -56,9 +56,8 @@ def _compare(table: ImportedTable, index: int, figure: GivenFigure) -> None:
     tallies[index] = sums if sums.differs else replace(sums, witnesses=(*sums.witnesses, Witness.GIVEN))
     table.verdict = replace(table.verdict, tallies=tuple(tallies))
     if sums.differs and not figure.reason:
-        account = _("{series}：").format(series=" ".join(sums.names)) if sums.names else ""
         message_args = {"counted": money(sums.result), "difference": money(abs(sums.result - figure.amount))}
-        _hold(table, "sheet-given-differs", account=account, given=money(figure.amount), **message_args)
+        _hold(table, "sheet-given-differs", account=sums.prefix, given=money(figure.amount), **message_args)
 
 
 def _hold(table: ImportedTable, code: str, **message_args: str) -> None:

@@ -277,6 +277,7 @@ class _LedgerProof:
                 () if has_unconfirmed_opening else witnesses,
                 transfers=self._transfers(records),
                 has_lone_opening=has_unconfirmed_opening,
+                defaults=self._draft.item.schema.unnamed_book,
             )
 
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:

@@ -63,6 +63,17 @@ class TableSums:
     counts: str = ""
     transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
     has_lone_opening: bool = False
+    defaults: tuple[str, ...] = ()
+
+    @property
+    def stated_names(self) -> tuple[str, ...]:
+        """Return the names without the schema's ``defaults``, which nobody wrote."""
+        return tuple(name for name in self.names if name not in self.defaults)
+
+    @property
+    def prefix(self) -> str:
+        """Return how a sentence on this account begins: "村集体 银行：", or "" without a name."""
+        return _("{series}：").format(series=" ".join(self.stated_names)) if self.stated_names else ""
 
     @property
     def differs(self) -> bool:
@@ -73,13 +84,12 @@ class TableSums:
         """Return the sums in the clerk's terms."""
         if self.opening is None:
             text = _("{count} {counts}，合计 {total} 元")
-            named = _("{series}：").format(series=" ".join(self.names)) if self.names else ""
-            return named + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
+            return self.prefix + text.format(count=self.incomes, counts=self.counts, total=money(self.result))
         return _(
-            "{account}：上月结余 {opening} ＋ 收入 {incomes} 笔 {income} "
+            "{account}上月结余 {opening} ＋ 收入 {incomes} 笔 {income} "
             "－ 支出 {expenses} 笔 {expense} ＝ 本月结余 {closing}"
         ).format(
-            account=" ".join(self.names),
+            account=self.prefix,
             opening=money(self.opening),
             incomes=self.incomes,
             income=money(self.income),
@@ -100,7 +110,7 @@ class TableSums:
         if self.given is None or not self.differs or not self.given.reason:
             return ""
         return _("{account}表上是 {result}，存折或付款单上是 {given}，相差 {difference}：{reason}").format(
-            account=_("{series}：").format(series=" ".join(self.names)) if self.names else "",
+            account=self.prefix,
             result=money(self.result),
             given=money(self.given.amount),
             difference=money(abs(self.result - self.given.amount)),

@@ -96,7 +96,9 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
                 else _("存折上的")
             )
             lines.append(ComparedLine("", title, hers, SourcedFigure(sums.result, _("按表算的"))))
-        comparisons.append(AccountComparison(sums.names, () if account.is_asked else tuple(lines), account))
+        comparisons.append(
+            AccountComparison(sums.stated_names, () if account.is_asked else tuple(lines), account)
+        )
     return comparisons
 
 
@@ -107,14 +109,13 @@ def opening_gaps(table: ImportedTable, imported: ImportedUpload) -> Iterator[tup
         if not account.is_asked and sums.opening is not None and last not in (None, sums.opening):
             assert last is not None
             text = _(
-                "{title} {account}：上月结余是 {opening}，前面最近一期账的结余是 {closing}。"
+                "{title}：上月结余是 {opening}，前面最近一期账的结余是 {closing}。"
                 "中间有没公开的账，才会不一样；请核对，审核的人也会看到这两个数。"
             )
             yield (
                 abs(last - sums.opening),
                 text.format(
-                    title=table.draft.period.title,
-                    account=" ".join(sums.names),
+                    title=" ".join((table.draft.period.title, *sums.stated_names)),
                     opening=money(sums.opening),
                     closing=money(last),
                 ),
@@ -137,8 +138,9 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         received, paid = sum(income, _ZERO), sum(expense, _ZERO)
         sums = TableSums(names, opening + received - paid, opening, received, len(income), paid, len(expense))
         *lines, closing = _Ledger(table, sums, skipped).lines()
+        stated = tuple(name for name in names if name not in draft.item.schema.unnamed_book)
         # She may yet be asked for the passbook, and must not be able to copy our balance.
-        yield AccountComparison(names, (*lines, closing) if closing.hers else tuple(lines), None)
+        yield AccountComparison(stated, (*lines, closing) if closing.hers else tuple(lines), None)
 
 
 def _list_lines(table: ImportedTable, sums: TableSums, skipped: _Skipped) -> list[ComparedLine]:

@@ -31,7 +31,7 @@ _WITNESSES = {
 
 @dataclass(frozen=True, slots=True)
 class SumsView:
-    """The sums of one account or list; ``key`` names it in a form.
+    """The sums of one account or list; ``key`` names it in a form, and ``title`` on the page.
 
     While the clerk ``is_asked`` for a figure, the sums are hidden, so that they cannot be copied.
     """
@@ -39,6 +39,7 @@ class SumsView:
     key: str
     sums: TableSums
     is_asked: bool
+    title: str = ""
 
     @property
     def is_proved(self) -> bool:
@@ -74,7 +75,12 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
     if table.state == ImportState.HELD and errors != {FIGURE_DIFFERS}:
         return ProofView(False, _("未核对：先答问题、改错误"), ())
     accounts = tuple(
-        SumsView(figure_key(names_of(table, sums)), sums, _needs_figure(table, sums, upload))
+        SumsView(
+            figure_key(names_of(table, sums)),
+            sums,
+            _needs_figure(table, sums, upload),
+            " ".join(name for name in names_of(table, sums) if name not in sums.defaults),
+        )
         for sums in table.verdict.tallies
     )
     categories = "" if any(account.is_asked for account in accounts) else table.verdict.categories_note()
