@@ -9,8 +9,8 @@ from pathlib import Path
 import pypdf
 import pytest
 
+from generator._internal.desk.web.background import start_warm_up
 from generator._internal.desk.web.board import month_board
-from generator._internal.desk.web.board.warm_up import start_warm_up
 from tests.support.cli import cunwu
 from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk, Person

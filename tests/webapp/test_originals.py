@@ -10,7 +10,7 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
+from generator._internal.desk.web.background import start_clean_up
 from generator._internal.git.purge.purge_record import PurgeRecord, write_record
 from tests.support.desk.accounts import PASSWORD, ZHUYUAN, Desk, Person
 from tests.support.desk.clerks import (

@@ -69,7 +69,7 @@ def desk(
     from generator._internal.desk.web.access_control import AccessControl, free_port, lan_address
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
-    from generator._internal.desk.web.retention.clean_up_timer import start_clean_up
+    from generator._internal.desk.web.background import start_clean_up
 
     if demo:
         from generator._internal.commands.clerk.demo_desk import serve_demonstration

@@ -29,8 +29,7 @@ from generator._internal.desk.submissions.submission_service import Submission, 
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.review.clerk_reminders import by_rule_in, reminders_in
 from generator._internal.desk.web.review.list_names import names_text
-from generator._internal.desk.web.review.party_rows import rows_with_parties
-from generator._internal.desk.web.review.table_rows import RowCard, row_cards
+from generator._internal.desk.web.review.table_rows import RowCard, row_cards, rows_with_parties
 from generator._internal.desk.web.review.unusual_rows import Unusual, unusual_in
 from generator._internal.desk.web.rows.asked_rows import asked_text
 from generator._internal.desk.web.rows.contacts_view import contact_changes, village_of
