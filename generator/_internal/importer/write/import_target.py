@@ -66,7 +66,7 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
     changes = difference(draft.item.schema, before or [], draft.rows, draft.item)
-    if before is not None and not changes:
+    if existing == content or (before is not None and not changes):
         return TargetFile(path, display_path, content, ImportState.SAME)
     return TargetFile(path, display_path, content, ImportState.DIFFERENT, changes)
 
