@@ -104,12 +104,12 @@ def test_a_row_that_is_no_longer_the_same_payment_is_reported(root: Path):
 def test_a_table_that_cannot_be_read_is_not_replaced_while_it_names_receipts(root: Path):
     text = (root / LEDGER).read_text(encoding="utf-8")
     rows = sheet_of(root)
-    written(root, LEDGER, text.replace("摘要", "事项", 1))
+    written(root, LEDGER, text.replace("摘要", "何事", 1))
 
     imported_table, report = imported(root, rows)
 
     assert (imported_table.state, codes(report)) == (ImportState.HELD, ["sheet-receipts-unread"])
-    assert (root / LEDGER).read_text(encoding="utf-8") == text.replace("摘要", "事项", 1)
+    assert (root / LEDGER).read_text(encoding="utf-8") == text.replace("摘要", "何事", 1)
 
 
 def test_a_new_table_has_no_column_that_nobody_filled_in(tmp_path: Path):
