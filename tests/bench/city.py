@@ -67,7 +67,6 @@ RATIO_NOTES = {
     "publication_ratio": "first_publication_s ÷ full_s",
     "first_push_ratio": "first_push_s ÷ full_s",
     "next_push_ratio": "next_push_s ÷ push_to_page_s",
-    "publication_cpu_ratio": "first_publication_cpu_s ÷ cpu_s",
     "first_push_cpu_ratio": "first_push_cpu_s ÷ cpu_s",
     "next_push_cpu_ratio": "next_push_cpu_s ÷ push_cpu_s",
 }
@@ -137,7 +136,6 @@ def _ratios(figures: dict[str, float]) -> dict[str, float]:
         "publication_ratio": figures["first_publication_s"] / figures["full_s"],
         "first_push_ratio": figures["first_push_s"] / figures["full_s"],
         "next_push_ratio": figures["next_push_s"] / figures["push_to_page_s"],
-        "publication_cpu_ratio": figures["first_publication_cpu_s"] / figures["cpu_s"],
         "first_push_cpu_ratio": figures["first_push_cpu_s"] / figures["cpu_s"],
         "next_push_cpu_ratio": figures["next_push_cpu_s"] / figures["push_cpu_s"],
     }

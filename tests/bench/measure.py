@@ -14,7 +14,6 @@ from types import MappingProxyType
 
 SAMPLE_EVERY = 0.05
 # In /proc/PID/stat, after the name: user and system time of a process, and of its children that have ended.
-_TIMES = slice(11, 15)
 
 
 class RunFailed(Exception):
@@ -84,19 +83,6 @@ def _wait_briefly(process: subprocess.Popen[bytes]) -> None:
         process.wait(SAMPLE_EVERY)
     except subprocess.TimeoutExpired:
         return
-
-
-def seconds_of_part(process: subprocess.Popen[bytes], word: str) -> float:
-    """Wait for ``process``; return the processor time of the program below it with the argument ``word``."""
-    ticks = 0
-    while process.poll() is None:
-        for below in _tree(process.pid):
-            with suppress(OSError):  # ended while it was looked at
-                if word.encode() in Path(f"/proc/{below}/cmdline").read_bytes().split(b"\0"):
-                    fields = Path(f"/proc/{below}/stat").read_bytes().rpartition(b")")[2].split()
-                    ticks = max(ticks, sum(map(int, fields[_TIMES])))
-        _wait_briefly(process)
-    return ticks / os.sysconf("SC_CLK_TCK")
 
 
 def _tree(root: int) -> Iterator[int]:

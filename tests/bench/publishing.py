@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from tests.bench.county import refresh_index
-from tests.bench.measure import RunFailed, children_seconds, run_measured, seconds_of_part
+from tests.bench.measure import RunFailed, children_seconds, run_measured
 from tests.bench.ours import CHANGED, PROGRAM, SUMMARY
 from tests.bench.tables import village_files
 
@@ -92,8 +92,7 @@ def _first_push(clone: Path, folder: Path, target: Path) -> dict[str, float]:
     used, started = children_seconds(), time.perf_counter()
     with (folder / "said.log").open("ab") as log:
         push = ["git", "-C", str(clone), "push", "--quiet", "origin", "HEAD:main"]
-        process = subprocess.Popen(push, stdout=log, stderr=log, env=_environment())
-        publishing = seconds_of_part(process, "--if-changed")
+        process = subprocess.run(push, stdout=log, stderr=log, env=_environment(), check=False)
     seconds, said = time.perf_counter() - started, (folder / "said.log").read_text(encoding="utf-8")
     published = _PUBLISHED.search(said)
     if process.returncode or published is None or not (target / "current" / "index.html").is_file():
@@ -102,7 +101,6 @@ def _first_push(clone: Path, folder: Path, target: Path) -> dict[str, float]:
         "first_push_s": seconds,
         "first_push_cpu_s": children_seconds() - used,
         "first_publication_s": float(published[1]),
-        "first_publication_cpu_s": publishing,
     }
 
 

@@ -124,7 +124,6 @@ NOTES = {
     "first_push_s": "the first git push to an empty server: scans, build, publication and verification",
     "first_push_cpu_s": "processor time of it",
     "first_publication_s": "cunwu publish in it, by its own word",
-    "first_publication_cpu_s": "processor time of it, sampled",
     "next_push_s": "the git push after it, of one row, to the page that nginx serves",
     "next_push_cpu_s": "processor time of all of that push",
     "push_to_page_s": "a later git push of one row to the page that nginx serves; best of two",
