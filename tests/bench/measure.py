@@ -13,7 +13,6 @@ from pathlib import Path
 from types import MappingProxyType
 
 SAMPLE_EVERY = 0.05
-# In /proc/PID/stat, after the name: user and system time of a process, and of its children that have ended.
 
 
 class RunFailed(Exception):
