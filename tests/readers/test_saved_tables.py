@@ -136,6 +136,7 @@ def test_an_entry_that_is_worded_like_a_total_or_a_balance_stays(summary: str):
         (HEAD + ROWS.replace("2026-10-08", "03/04/2026"), (3, "date-ambiguous")),
         (HEAD + ROWS.replace("2026-10-20", "10.2"), (4, "date-ambiguous")),
         (HEAD + ROWS + ",买纸,,\n", (5, "cell-required")),
+        (HEAD + ROWS + ",全年累计利息,36,\n", (5, "cell-required")),
         (HEAD + ROWS + ",本月结余,5000,\n", (5, "total-wrong")),
         (HEAD + ROWS + "制表人：报账员\n2026-10-21,买纸,,5\n", (5, "row-unread")),
         ("2026-10-02,买纸,,5\n" + HEAD + ROWS, (1, "row-unread")),

@@ -51,9 +51,9 @@ class TotalRows:
             is_bare = "计" in label and not total_name(label)
             is_unnumbered = has_numbers and not numbers[row] and label.endswith("计")
             role, is_certain = proposed_role(label), is_bare or is_unnumbered or self._is_incomplete(row)
-            if (role is Role.OTHER and ledger and is_certain and not ledger.category[row]) or (
-                role is Role.TOTAL and is_certain
-            ):
+            # No figure in the file can prove 本年累计, so its label must say nothing else.
+            is_of_year = role is Role.OTHER and is_bare and ledger and not ledger.category[row]
+            if role and (is_of_year or (role is Role.TOTAL and is_certain)):
                 yield row, role
             elif role is Role.TOTAL and not ledger and label.endswith("计") and len(label) > _LONGEST_NAME:
                 self._doubtful.add(row)
