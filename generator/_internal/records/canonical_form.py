@@ -43,7 +43,7 @@ def read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, li
 
 
 def looks_canonical(text: str, schema: TableSchema) -> bool:
-    """Return whether every cell has the canonical spelling, without splitting the text or validating it."""
+    """Return whether every cell has the canonical spelling, without making columns or validating them."""
     end = text.find("\n")
     header = text[:end].removesuffix("\r").split(",")
     fields = schema.columns_of(header)

@@ -64,8 +64,12 @@ def saved_table(content: bytes, schema: TableSchema, file: str = "") -> SavedTab
 
 def canonical_csv(content: bytes, schema: TableSchema, file: str = "") -> bytes:
     """Return a file in the canonical form; one that has it, or whose form is refused, comes back as it is."""
-    saved, decoded = saved_table(content, schema, file), _decode(content, file)
-    if saved is None or isinstance(decoded, Finding) or (saved.is_canonical and decoded[1]):
+    decoded = _decode(content, file)
+    if isinstance(decoded, Finding):
+        return content
+    text, is_utf8 = decoded
+    saved = _read_saved(text, file, TableReader(schema), None)
+    if _has_error(saved.findings) or (is_utf8 and saved.is_canonical):
         return content
     return format_csv([saved.columns, *zip(*saved.columns.values(), strict=True)]).encode()
 

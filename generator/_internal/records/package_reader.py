@@ -26,6 +26,7 @@ from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
 from generator._internal.records.source_file import PARTIES_SUFFIX, SourceFile
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 from generator._internal.system.verbose import log_step
@@ -228,7 +229,7 @@ def _path_findings(
 ) -> Iterator[Finding]:
     place = Place(file.display_path)
     suffix = suffix_of(item)
-    if ending.lower().replace("yml", "yaml") != suffix:
+    if format_of(ending) != suffix:
         yield Finding.of("file-type", place, item=item.title, suffix=suffix)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)

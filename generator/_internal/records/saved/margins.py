@@ -131,9 +131,10 @@ def _fits(text: str, period: Period, is_ledger: bool) -> list[bool]:
     spans = [(start, end) for start, end in found.spans if start != end]
     for name in named or ([] if spans else list(map(str, found.years))):
         try:
-            spans.append((Period.parse(name).start, Period.parse(name).end))
+            stated = Period.parse(name)
         except ValueError:
             continue
+        spans.append((stated.start, stated.end))
     return [
         start <= period.end and end >= (period.end if is_ledger else period.start) for start, end in spans
     ]
