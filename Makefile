@@ -24,8 +24,8 @@ check: ## check the content without building
 	@sh scripts/setup.sh run
 	.venv/bin/cunwu check
 
-# The folders that need no browser, server or build. importer/ and pages/ take too long.
-quick_folders := checks config diff golden model privacy readers system
+# The folders that need no browser, server or build. importer/ and site/ take too long.
+quick_folders := checks config diff golden model privacy records system
 
 quick: ## lint, types, and the tests that need no browser, server or whole build
 	@sh scripts/setup.sh test

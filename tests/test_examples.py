@@ -35,7 +35,7 @@ def test_every_code_has_exactly_one_home():
     # Leaks are made when tests run and never stored: tests/privacy/test_kinds.py.
     # What the importer says of a sheet is shown by tests/importer/test_words.py, what is said of a receipt
     # that is being attached by tests/importer/test_attach_receipts.py, and of a published site and its log by
-    # tests/publish/test_verify_site.py, and of who may change what by tests/submissions/test_push_rules.py.
+    # tests/publish/test_verify_site.py, and of who may change what by tests/server/test_push_rules.py.
     others = [
         code for code in WORDING if code not in PRIVACY | SHEETS | ATTACHING | VERIFICATION | PERMISSIONS
     ]

@@ -23,7 +23,7 @@ SERVER, OWN = "# 服务器，root", "# 自己的电脑"
 INSTEAD = {
     "pip wheel": "tests/test_installing.py builds the wheel, twice",
     "apt-get install": "tests/test_installing.py installs the wheel; nothing is installed on this machine",
-    "--desk ": "tests/hosting/test_install_desk.py installs a desk, but no service and no file of nginx",
+    "--desk ": "tests/desk/hosting/test_install_desk.py installs a desk, but no service and no file of nginx",
 }
 EMERGENCY = "cunwu rollback"
 

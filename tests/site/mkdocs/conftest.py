@@ -12,7 +12,7 @@ from generator._internal.model.site import NavEntry, Page, Site
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.handmade import village_named
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 
 
 @pytest.fixture(scope="session")

@@ -11,7 +11,7 @@ import segno
 import segno.encoder
 from playwright.sync_api import Browser, Page
 
-SCRIPT = Path(__file__).parents[2] / "generator/_internal/site/mkdocs/theme/assets/qr.js"
+SCRIPT = Path(__file__).parents[3] / "generator/_internal/site/mkdocs/theme/assets/qr.js"
 
 
 @pytest.fixture(scope="module")

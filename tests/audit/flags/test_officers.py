@@ -27,7 +27,7 @@ _NEW_TERM = roster(
 
 _ELECTED = {
     "election/2026-04-18.yaml": (
-        Path(__file__).parents[2] / "content/qingxi/qingshi/election/2026-04-18.yaml"
+        Path(__file__).parents[3] / "content/qingxi/qingshi/election/2026-04-18.yaml"
     )
     .read_text(encoding="utf-8")
     .replace("戊氏冬梅", "甲氏青松")

@@ -18,7 +18,7 @@ from tests.support.flags.officers import roster
 from tests.support.flags.registers import table
 
 ELECTION = "election/2026-04-18.yaml"
-ELECTED = {ELECTION: (Path(__file__).parents[2] / "content/qingxi/qingshi" / ELECTION).read_text("utf-8")}
+ELECTED = {ELECTION: (Path(__file__).parents[3] / "content/qingxi/qingshi" / ELECTION).read_text("utf-8")}
 ROAD = {"项目": "三组道路硬化", "预算": 60000, "合同价": 60000, "开工日": "2026-06-22"}
 
 
