@@ -12,6 +12,7 @@ fields:
   - {name: 集体留用, type: number, unit: 元, step: "0.01", example: "57600.00", constraints: {required: true, minimum: "0"}}
   - {name: 分配到户, type: number, unit: 元, step: "0.01", example: "134400.00", constraints: {required: true, minimum: "0"}}
   - {name: 未分配, type: number, unit: 元, step: "0.01", example: "0.00", role: balance, aliases: [结余], constraints: {required: true, minimum: "0"}}
+  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 收到的钱里，由别的单位直接发到户或代管的, constraints: {minimum: "0"}}
   - {name: 涉及户数, type: integer, unit: 户, example: "23", constraints: {required: true, minimum: "0"}}
   - {name: 户均, type: number, unit: 元, step: "0.01", example: "5843.48"}
   - {name: 决定会议, type: string, example: 2025 年 9 月 28 日成员大会, constraints: {required: true, maxLength: 60}}

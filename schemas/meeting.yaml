@@ -13,6 +13,7 @@ fields:
   - {name: 到会妇女, type: integer, unit: 人, example: "14", constraints: {minimum: "0"}}
   - {name: 决议, type: string, example: 同意清淤，用工和租水泵合计不超过 3000 元。, role: text, constraints: {required: true, maxLength: 2000}}
   - {name: 落实期限, type: date, example: "2026-08-10"}
+  - {name: 变更, type: string, role: changes, optional: true, description: 改了以前哪一份通知或决议的，写那一份，如 notice/2026-08-03--water, constraints: {maxLength: 200}}
 parts:
   表决:
     title: 表决
@@ -26,6 +27,15 @@ parts:
       - {name: 反对, type: integer, unit: 人, example: "2", role: "no", constraints: {required: true, minimum: "0"}}
       - {name: 弃权, type: integer, unit: 人, example: "1", role: abstained, constraints: {required: true, minimum: "0"}}
     primaryKey: [会议, 日期]
+  决定:
+    title: 决定的事项
+    optional: true
+    fields:
+      - {name: 事项, type: string, example: 蓄水池清淤, role: lead, constraints: {required: true, maxLength: 60}}
+      - {name: 结果, type: string, example: 同意, role: result, constraints: {required: true, enum: [同意, 不同意, 追加, 缓交, 减免, 撤销]}}
+      - {name: 关联, type: string, role: link, description: 说的是哪份合同、哪项工程，如「合同 2024-03」, constraints: {maxLength: 200}}
+      - {name: 金额, type: number, unit: 元, step: "0.01", example: "3000.00", role: amount, constraints: {minimum: "0"}}
+      - {name: 期限, type: date, role: until, description: 缓交的，缓到哪一天}
   落实:
     title: 落实情况
     fields:

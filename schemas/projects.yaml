@@ -13,6 +13,7 @@ fields:
   - {name: 合同价, type: number, unit: 元, step: "0.01", example: "126000.00", aliases: [合同金额, 合同价款, 中标价], constraints: {minimum: "0"}}
   - {name: 结算价, type: number, unit: 元, step: "0.01", aliases: [结算金额, 决算金额, 审定金额], constraints: {minimum: "0"}}
   - {name: 已付, type: number, unit: 元, step: "0.01", example: "100200.00", aliases: [已付款, 已付金额, 已支付, 已支付金额, 已拨付, 已拨付金额, 累计支付], constraints: {minimum: "0"}}
+  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 已付的钱里，由别的单位直接付的, constraints: {minimum: "0"}}
   - {name: 开工日, type: date, example: "2026-06-22", aliases: [开工日期, 开工时间]}
   - {name: 完工日, type: date, aliases: [完工日期, 竣工日期, 竣工时间, 完工时间]}
   - {name: 验收日, type: date}

@@ -11,6 +11,7 @@ fields:
   - {name: 收到, type: number, unit: 元, step: "0.01", example: "60000.00", role: income, aliases: [本期收到, 本年收到], description: 冲销和退款比本期的还多时写成负数, constraints: {required: true}}
   - {name: 使用, type: number, unit: 元, step: "0.01", example: "45000.00", role: expense, aliases: [本期使用, 本年使用], description: 冲销和退款比本期的还多时写成负数, constraints: {required: true}}
   - {name: 结余, type: number, unit: 元, step: "0.01", example: "15000.00", role: closing, aliases: [期末余额], derived: true, constraints: {required: true, minimum: "0"}}
+  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 本期的钱里，由别的单位直接付或代管的, constraints: {minimum: "0"}}
   - {name: 用在哪里, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
 disclosure:

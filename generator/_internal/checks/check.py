@@ -120,7 +120,7 @@ class Rule(Check):
 
     def select(self, resource: Resource) -> tuple[Table, Sequence[int]]:
         """Return the rule's table and the indexes of the rows that it applies to."""
-        table = resource.parts[self.part] if self.part else resource.table
+        table = resource.table_of(self.part)
         return table, rows_where(table, self.where)
 
     def rows_title(self, default: str = "") -> str:
@@ -154,7 +154,7 @@ class CrossRule(Rule):
 
     def select_other(self, other: Resource) -> tuple[Table, Sequence[int]]:
         """Return the table of ``other`` to compare with, and the indexes of its selected rows."""
-        table = other.parts[self.other_part] if self.other_part else other.table
+        table = other.table_of(self.other_part)
         return table, rows_where(table, self.other_where)
 
     def others(self, rows: Rows) -> Iterator[Rows]:

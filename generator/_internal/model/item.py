@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Any, ClassVar, NamedTuple, Protocol, Self, TypeVar
 
 from generator._internal.model.answer_rule import AnswerRule, InForce
+from generator._internal.model.nature import Nature
 from generator._internal.model.receipt import ROLE
 
 LAYOUTS = (
@@ -104,13 +105,17 @@ class ShortForm:
 
 @dataclass(frozen=True, slots=True)
 class TableSchema:
-    """The columns and keys of one table, be it a file or a part of a document."""
+    """The columns and keys of one table, be it a file or a part of a document.
+
+    A part that ``is_optional`` is among the parts of a record only if it has rows.
+    """
 
     fields: tuple[Field, ...]
     primary_key: tuple[str, ...] = ()
     title: str = ""
     short: ShortForm = field(default_factory=ShortForm, repr=False, hash=False)
     rows: RowRules = field(default_factory=RowRules)
+    is_optional: bool = False
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -249,7 +254,8 @@ class DisclosureItem:
     private item shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or
     totals). ``called`` are other titles of its forms; ``suggested`` are the words of a summary that suggest
     the category of an income or an expense: {"income": {"利息": ("结息",)}}. ``things`` is set if its rows
-    describe lasting subjects, such as roads. ``answers`` are the questions that it answers.
+    describe lasting subjects, such as roads. ``answers`` are the questions that it answers. ``natures``
+    has the categories of money that is neither earned nor spent.
     """
 
     name: str
@@ -280,6 +286,7 @@ class DisclosureItem:
     entitlement: EntitlementRule | None = None
     guides: tuple[Guide, ...] = ()
     in_force: InForce | None = None
+    natures: Mapping[str, Nature] = field(default_factory=dict)
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:

@@ -63,6 +63,12 @@ class Resource:
     position: int = 0
     owner: str = ""
 
+    def table_of(self, part: str) -> Table:
+        """Return a part, empty if the record leaves it out; for "" the table or head itself."""
+        if not part:
+            return self.table
+        return self.parts[part] if part in self.parts else Table.empty(self.item.parts[part])
+
     @property
     def stem(self) -> str:
         """Return the file name without its suffix: the period, and the slug when there is one."""

@@ -81,7 +81,9 @@ def _read_tables(
     )
     lines = {name: document.line_of(name) for name in names}
     findings += _non_scalar_findings(record, lines, file)
-    table, cell_findings = head.read([[_scalar(record.get(name))] for name in names], [1], file)
+    cells = ((field, _scalar(record.get(field.name))) for field in head.schema.fields)
+    columns = [[cell] if cell or not field.is_optional else None for field, cell in cells]
+    table, cell_findings = head.read(columns, [1], file)
     findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
     wrong = {finding.place.column for finding in cell_findings if finding.is_error}
     tables = {}
@@ -94,6 +96,7 @@ def _read_tables(
             found = [_at_key(finding, own_lines) for finding in found]
         repeated = {column for column, source in reader.schema.short.from_head.items() if source in wrong}
         findings += [finding for finding in found if finding.place.column not in repeated]
+    tables = {name: part for name, part in tables.items() if len(part) or not part.schema.is_optional}
     return replace(table, cell_lines=lines), tables, findings
 
 

@@ -36,6 +36,7 @@ from generator._internal.model.item import (
     TableSchema,
     ThingRule,
 )
+from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.village import KINDS
@@ -193,6 +194,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         schemes=_schemes(disclosure.section("schemes")),
         called=disclosure.texts("called"),
         suggested=_suggested(disclosure.section("suggested"), schema),
+        natures=_natures(disclosure.section("natures"), schema),
         reminders=load_reminders(disclosure, schema, parts, is_private=disclosure.flag("private")),
         things=load_things(disclosure, schema, is_private=disclosure.flag("private")),
         entitlement=load_entitlement(disclosure, schema, parts),
@@ -221,17 +223,26 @@ def _schemes(section: Section) -> dict[str, str]:
     return {key: section.text(key) for key in section.names()}
 
 
-def _suggested(section: Section, schema: TableSchema) -> dict[str, dict[str, tuple[str, ...]]]:
-    """Return the keywords in an entry's summary that suggest a category, by side and category."""
+def _categories(section: Section, schema: TableSchema) -> list[str]:
+    """Return the keys of ``section``; raises SetupError for one that is no category."""
     column = schema.name_of("category")
     allowed = schema.field_named(column).constraints.get("enum", ()) if column else ()
+    for category in section.names():
+        if category not in allowed:
+            section.fail(_("「{word}」不是可选的类别").format(word=category), category)
+    return list(section.names())
+
+
+def _natures(section: Section, schema: TableSchema) -> dict[str, Nature]:
+    return {name: Nature(section.choice(name, tuple(Nature))) for name in _categories(section, schema)}
+
+
+def _suggested(section: Section, schema: TableSchema) -> dict[str, dict[str, tuple[str, ...]]]:
+    """Return the keywords in an entry's summary that suggest a category, by side and category."""
     keywords: dict[str, dict[str, tuple[str, ...]]] = {}
     for side in [name for name in ("income", "expense") if name in section]:
         words = section.section(side)
-        for category in words.names():
-            if category not in allowed:
-                words.fail(_("「{word}」不是可选的类别").format(word=category), category)
-        keywords[side] = {category: words.texts(category) for category in words.names()}
+        keywords[side] = {category: words.texts(category) for category in _categories(words, schema)}
         words.close()
     section.close()
     return keywords if any(keywords.values()) else {}
@@ -263,10 +274,11 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
             section.fail(_("没有「{key}」这一列").format(key=key), "primaryKey")
     require_optional(section, fields, primary_key)
     short = load_short_form(section.section("short"))
+    is_optional = bool(title) and section.flag("optional")
     if title:
         title = section.text("title", title)
         section.close()
-    return TableSchema(fields, primary_key, title, short)
+    return TableSchema(fields, primary_key, title, short, is_optional=is_optional)
 
 
 def _field(section: Section, privacy: Mapping[str, str]) -> Field:
@@ -411,9 +423,9 @@ def require_optional(section: Section, fields: Sequence[Field], primary_key: Col
 
 
 def refuse_optional(item: DisclosureItem, section: Section) -> None:
-    """Raise SetupError for optional columns of a document, and for receipts beside names of persons."""
+    """Raise SetupError for receipts in a document, or beside names of persons."""
     fields = item.all_fields
-    if item.is_document and any(field.is_optional for field in fields):
-        section.fail(_("文书里不填的行本来就可以不写，不用 optional"), "fields")
+    if item.is_document and any(field.role == ROLE for field in fields):
+        section.fail(_("文书不能有票据（role: receipts）"), "fields")
     if item.is_private and any(field.role == ROLE for field in fields):
         section.fail(_("列个人的项目（private: true）不能有票据：图上的名字遮不住"), "fields")

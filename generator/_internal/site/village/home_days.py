@@ -302,7 +302,7 @@ def _reminder_days(
         if obligation is not None and obligation.display is not None and obligation.display.is_running:
             yield obligation.display.end, resource.table, {}
         return
-    table = resource.parts[reminder.part] if reminder.part else resource.table
+    table = resource.table_of(reminder.part)
     for record in table.records():
         day = record[reminder.column]
         # A payment of nothing is no event.

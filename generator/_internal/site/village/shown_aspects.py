@@ -22,7 +22,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.register_aspects import nil_aspects, register_aspects
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.messages.languages import SOURCE
-from generator._internal.model.item import DisclosureItem
+from generator._internal.model.item import Field
 from generator._internal.model.resource import Publication, Resource
 from generator._internal.model.shown_records import (
     NIL,
@@ -129,7 +129,7 @@ class ShownAspects:
         hidden = (
             () if item.is_private else tuple(map(hidden_columns, (resource.table, *resource.parts.values())))
         )
-        key = (id(item), kind, resource.period.end, resource.slug, hidden)
+        key = (id(item), kind, resource.period.end, resource.slug, hidden, tuple(resource.parts))
         if key not in self._rules:
             basis = [
                 article.citation
@@ -142,7 +142,7 @@ class ShownAspects:
             # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
             written = item.written_checks
             checks = [(name, written[name]) for name in _DISPLAY_CHECKS if name in written]
-            columns = list(_columns(item, {name for names in hidden for name in names}))
+            columns = list(_columns(resource, {name for names in hidden for name in names}))
             self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
         return self._rules[key]
 
@@ -182,8 +182,12 @@ def _contents(view: PeriodView) -> Iterator[str]:
     )
 
 
-def _columns(item: DisclosureItem, hidden: set[str]) -> Iterator[object]:
-    for schema in (item.schema, *item.parts.values()):
+def _columns(resource: Resource, hidden: set[str]) -> Iterator[object]:
+    item = resource.item
+    parts = (
+        schema for name, schema in item.parts.items() if name in resource.parts or not schema.is_optional
+    )
+    for schema in (item.schema, *parts):
         yield "" if schema is item.schema else schema.title
         for field in schema.fields:
             if field.name not in hidden:
@@ -210,9 +214,7 @@ def _money(village_data: VillageData, resource: Resource) -> str:
         totals["income"] = factor * sum((entity_totals.income for entity_totals in summary.accounts), ZERO)
         totals["expense"] = factor * sum((entity_totals.expense for entity_totals in summary.accounts), ZERO)
     for table in (resource.table, *resource.parts.values()) if summary is None else ():
-        columns = [
-            f for f in table.schema.fields if f.is_numeric and not f.is_derived and money_factor(f.unit)
-        ]
+        columns = [f for f in _money_columns(table) if not f.is_derived]
         roles = ("amount",) if resource.item.is_private else MONEY_ROLES
         counted = [field for field in columns if field.role in roles]
         for field in counted or (() if resource.item.is_private else columns[-1:]):
@@ -228,9 +230,14 @@ def _money(village_data: VillageData, resource: Resource) -> str:
     return "/".join(f"{total:.2f}" if total else "0" for total in totals.values())
 
 
+def _money_columns(table: Table) -> list[Field]:
+    # What bypassed the books is a part of another column.
+    return [f for f in table.schema.fields if f.is_numeric and money_factor(f.unit) and f.role != "off_books"]
+
+
 def _gross_amount(resource: Resource) -> str:
     """Return the sum of each row's largest amount in 元, of a table such as debts; "" of any other."""
-    fields = [f for f in resource.table.schema.fields if f.is_numeric and money_factor(f.unit)]
+    fields = _money_columns(resource.table)
     if resource.item.is_private or len(fields) < 2 or any(field.role in MONEY_ROLES for field in fields):
         return ""
     columns = [

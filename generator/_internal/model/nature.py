@@ -1,0 +1,17 @@
+"""The natures of money that passes through a ledger and is neither earned nor spent."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+
+class Nature(StrEnum):
+    """What a schema's ``natures`` may say of a category. The last three stand on either side."""
+
+    BORROWED = "borrowed"
+    REPAID = "repaid"
+    LENT = "lent"
+    RECOVERED = "recovered"
+    DEPOSIT = "deposit"
+    PASSED_ON = "passed_on"
+    INVESTED = "invested"
