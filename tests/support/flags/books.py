@@ -21,20 +21,24 @@ _HEAD = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结�
 
 
 def ledger(*entries: str, start: str = "2026-01", end: str = "2026-12") -> dict[str, str]:
-    """Return a ledger for each month. An entry is 日期,摘要,类别,收入,支出 and perhaps 备注 and 票据.
+    """Return monthly ledgers. An entry is 日期,摘要,类别,收入,支出 and perhaps 备注,票据,关联,决议,所属期.
 
     A month's first entry stands on line 3.
     """
     files, balance = {}, Decimal(5_000_000)
+    links = ("关联", "决议", "所属期") if any(entry.count(",") > 6 for entry in entries) else ()
     for month in months_between(date.fromisoformat(f"{start}-01"), date.fromisoformat(f"{end}-01")):
         carried = "上月结转" if files else "期初"
-        rows = [_HEAD, f"001,{month.start},,{carried},村集体,银行,{carried},,,{balance:.2f},,"]
+        rows = [",".join((_HEAD, *links))]
+        rows.append(
+            f"001,{month.start},,{carried},村集体,银行,{carried},,,{balance:.2f},," + "," * len(links)
+        )
         for entry in sorted((e for e in entries if e.startswith(month.text)), key=lambda e: e[:10]):
-            day, summary, category, income, expense, remark, receipts = (*entry.split(","), "", "")[:7]
+            day, summary, category, income, expense, *more = (entry + ",,,,,").split(",")[: 7 + len(links)]
             balance += Decimal(income or 0) - Decimal(expense or 0)
             rows.append(
                 f"{len(rows):03},{day},记-{len(rows) - 1:03},{summary},村集体,银行,{category},"
-                f"{income},{expense},{balance:.2f},{remark},{receipts}"
+                f"{income},{expense},{balance:.2f},{','.join(more)}"
             )
         files[f"finance/{month.text}.csv"] = "\n".join(rows) + "\n"
     return files
