@@ -254,6 +254,13 @@ def is_same(named: str, name: str) -> bool:
     return is_trade and is_bare and bool(long.form) and not _TRADE.fullmatch(short.body)
 
 
+def stands_in(name: str, text: str) -> bool:
+    """Return whether a known ``name`` stands in ``text``; a firm may lack its place and legal form there."""
+    body = _parts(legal_person(name)).body
+    own = plain(name) if _TRADE.fullmatch(body) else body
+    return len(own) > 1 and own in plain(text)
+
+
 def omitted_trade(named: str, name: str) -> str:
     """Return how the trade of ``name`` begins, if ``named`` has none: 珠宝 of 鑫隆珠宝, for 鑫隆公司."""
     ours, theirs = _parts(named).body, _parts(name).body
