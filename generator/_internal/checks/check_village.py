@@ -9,6 +9,7 @@ from itertools import groupby
 
 from generator._internal.checks.arithmetic.derived_cells import complete_package
 from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
+from generator._internal.checks.books.broken_links import broken_links
 from generator._internal.checks.books.reminders import ledger_reminders
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.dates import ageing_days
@@ -68,7 +69,10 @@ def check_tables(package: Package, config: CountyConfig, as_of: date) -> Package
 def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
     """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
     package = check_tables(package, config, as_of)
-    if reminders := _by_path(ledger_reminders(Books(package, config, as_of))):
+    books = Books(package, config, as_of)
+    reminders = _by_path((*ledger_reminders(books), *broken_links(books)))
+    books.forget()
+    if reminders:
         reminded = tuple(_with_findings(r, reminders.get(r.path, ())) for r in package.resources)
         package = replace(package, resources=reminded)
     obligations = obligations_of(package, config, as_of)

@@ -137,7 +137,7 @@ class NotCompared(NamedTuple):
 
     ``amount`` is the money of the particular rows that it is about, if any. One that ``quotes_minutes`` is
     about rows that raise no flag only because of a meeting's words. One that ``names_rows`` stands before
-    those on whole tables.
+    those on whole tables. A ``gap`` is a link that was not found, as the flag that an auditor may make of it.
     """
 
     name: str
@@ -146,6 +146,7 @@ class NotCompared(NamedTuple):
     amount: Decimal | None = None
     quotes_minutes: bool = False
     names_rows: bool = False
+    gap: Flag | None = None
 
 
 def minutes_by_rule(notes: Iterable[NotCompared]) -> dict[str, list[NotCompared]]:

@@ -30,8 +30,6 @@ from generator._internal.model.flag import Flag, NotCompared, in_file_order
 LARGE_EXPENSE = Decimal(10_000)
 # A flag lists its rows beside its message; a note has only its sentence.
 _MOST_NAMED, MOST_NOTED = 8, 40
-# A rule whose text has one of these looks for words.
-_ON_WORDS = ("摘要", "字面", "写着", "写明")
 # These say when something should happen, not that it did.
 _DUE_DAYS = ("约定付款日", "约定日", "到期日")
 _Fact = TypeVar("_Fact")
@@ -84,15 +82,7 @@ class RedFlag(ABC):
     @property
     def stated_rule(self) -> str:
         """Return the rule with its numbers."""
-        rule = _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
-        if self.looks_back:
-            limit = _("每一笔只和此前最近的 {count} 笔可比的支出比（已经归成一组的算一笔），更早的不比。")
-            rule += limit.format(count=self.looks_back)
-        if "finance" in (*self.needs, *self.also_reads) and any(word in self.rule for word in _ON_WORDS):
-            rule += _("上面没有写明看备注的地方，账上的字眼以摘要为准，只写在备注里的可能查不出来。")
-            rule += _("程序只认得一部分说法，意思相同而换了说法的可能漏掉，也不一定列为没有比对。")
-        minutes = _("凭会议记录里的话而不提出的，都连同原话列在没有比对的事里。")
-        return rule + minutes if "meeting" in self.also_reads else rule
+        return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
 
     def examine(self, books: Books) -> list[Flag | NotCompared]:
         """Return what ``find`` yields, with the minutes that it read sums in, and notes on rows let off."""
@@ -194,6 +184,13 @@ class RedFlag(ABC):
             is_dated=is_dated,
             variant=variant_of(naming),
         )
+
+    def gap(
+        self, rows: Sequence[Row], amount: Decimal | None, message: str, *, subject: str = ""
+    ) -> NotCompared:
+        """Return the note that no link was found for ``rows``, which is no fault of the village."""
+        flag = self.flag(rows, amount, message, subject=subject, is_likely=True)
+        return NotCompared(self.name, flag.village, flag.message, amount, gap=flag)
 
     def not_compared(self, books: Books, reason: str, amount: Decimal | None = None) -> NotCompared:
         """Return the note that something of this village could not be compared."""

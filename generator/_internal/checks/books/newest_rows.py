@@ -30,19 +30,23 @@ def lasting_key(row: Row) -> str:
 
 def newest_rows(books: Books, item: str) -> Sequence[Row]:
     """Return the newest row of each thing that the register has ever had."""
-    newest: list[Row] = []
-    places: dict[tuple[str, str], list[int]] = {}
+    return [rows[-1] for rows in rows_by_thing(books, item)]
+
+
+def rows_by_thing(books: Books, item: str) -> Sequence[Sequence[Row]]:
+    """Return the rows of each thing that the register has ever had, oldest first."""
+    things: list[list[Row]] = []
+    by_key: dict[tuple[str, str], list[list[Row]]] = {}
     for row in books.rows(item):
-        own = places.setdefault((row.role("entity"), key_of(row)), [])
+        own = by_key.setdefault((row.role("entity"), key_of(row)), [])
         # Two groups may each have a table of the period, with the same numbers.
-        earlier = (at for at in own if newest[at].resource.period != row.resource.period)
-        at = next((at for at in earlier if is_same_thing(newest[at], row)), None)
-        if at is None:
-            own.append(len(newest))
-            newest.append(row)
+        earlier = (rows for rows in own if rows[-1].resource.period != row.resource.period)
+        if same := next((rows for rows in earlier if is_same_thing(rows[-1], row)), None):
+            same.append(row)
         else:
-            newest[at] = row
-    return newest
+            own.append([row])
+            things.append(own[-1])
+    return things
 
 
 def current_rows(books: Books, item: str) -> Sequence[Row]:

@@ -71,6 +71,11 @@ class Row:
         """Return the line of the file."""
         return self.table.lines[self.index]
 
+    @property
+    def place(self) -> tuple[str, str, int]:
+        """Return what tells it from every other row of the county."""
+        return self.resource.path, self.part, self.index
+
     def _cell(self, column: str | None) -> object:
         cells = self.table.values.get(column or "")
         return None if cells is None else cells[self.index]

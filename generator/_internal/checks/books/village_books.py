@@ -11,7 +11,9 @@ from typing import TypeVar, cast
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.checks.books.fitted_parties import fitted_parties
-from generator._internal.checks.books.netting import Netting, net_entries
+from generator._internal.checks.books.net_entries import net_entries
+from generator._internal.checks.books.netting import Netting
+from generator._internal.checks.books.netting import net_entries as worded_entries
 from generator._internal.checks.books.rebookings import with_rebookings
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.checks.books.wording import citation_pattern, citations_in
@@ -83,7 +85,7 @@ class Books:
     @cached_property
     def net_entries(self) -> Sequence[LedgerEntry]:
         """Return the entries by day, net of reversals and refunds; cancelled ones have the amount 0."""
-        return self.netting.entries
+        return net_entries(self.entries)
 
     @cached_property
     def netting(self) -> Netting:
@@ -94,7 +96,7 @@ class Books:
             parties = files().get(entry.row.resource.path, {}).get(entry.row.index)
             return parties.payee if parties else ""
 
-        return with_rebookings(net_entries(self.entries, self.citations, payee), self.citations, payee)
+        return with_rebookings(worded_entries(self.entries, self.citations, payee), self.citations, payee)
 
     @cached_property
     def netted_refunds(self) -> frozenset[LedgerEntry]:
@@ -106,12 +108,12 @@ class Books:
     @cached_property
     def payments(self) -> Sequence[LedgerEntry]:
         """Return the payments by day, net of their reversals; cancelled ones are gone."""
-        return [entry for entry in self.net_entries if entry.amount and not entry.is_income]
+        return [entry for entry in self.net_entries if entry.amount > 0 and not entry.is_income]
 
     @cached_property
     def incomes(self) -> Sequence[LedgerEntry]:
         """Return the incomes by day, net of their reversals; cancelled ones are gone."""
-        return [entry for entry in self.net_entries if entry.amount and entry.is_income]
+        return [entry for entry in self.net_entries if entry.amount > 0 and entry.is_income]
 
     @cached_property
     def cited_as(self) -> dict[str, str]:

@@ -536,6 +536,24 @@ RECORDS: dict[str, Wording] = {
         example="subsidy/2025Q3--elderly.sealed.yaml",
     ),
     # Tables against the ledger. These are for the clerk, and no page shows them.
+    "link-unknown": Wording(
+        N_("已公开的记录里没有「{link}」"),
+        N_("请核对编号，写法如「合同 2024-03」「凭证 2026-07 记-008」；那张表还没有交的，请补交"),
+        "warning",
+        example="finance/2026-07.csv 第 3 行「关联」 | link=合同 2024-30",
+    ),
+    "link-ambiguous": Wording(
+        N_("编号「{link}」不止一个，看不出是哪一个"),
+        N_("请在编号前写明是合同还是项目；同类里编号重复的，请改成不同的编号"),
+        "warning",
+        example="finance/2026-07.csv 第 3 行「关联」 | link=2026-02",
+    ),
+    "link-no-meeting": Wording(
+        N_("已公开的会议记录里没有「{link}」"),
+        N_("请写开会的日期，如 2026-03-28；会议记录还没有交的，请补交"),
+        "warning",
+        example="finance/2026-07.csv 第 3 行「决议」 | link=2026-03-29",
+    ),
     "ledger-differs": Wording(
         N_("{thing} 在{item}里「{column}」是 {stated}，财务收支里写了这个编号的合计是 {booked}"),
         N_("请核对两张表：漏记的补上，写错的改正；账上的摘要或备注里写「（{thing}）」才对得上"),

@@ -1,0 +1,48 @@
+"""Reminds the clerk of a stated link that names nothing, or two things."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.checks.books.citations import ITEM_OF, VOUCHER, read_refs, split_cell
+from generator._internal.checks.books.meetings import meetings_of
+from generator._internal.checks.books.net_entries import Vouchers
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.things import things_of
+from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.model.finding import Finding, Place
+
+
+def broken_links(books: Books) -> Iterator[Finding]:
+    """Yield a warning for each such reference, unless the table that would hold it is held back."""
+    for row in (*_rows_with(books, "link"), *books.rows("meeting", "决定")):
+        day = row.day(row.table.schema.name_of("date")) or row.resource.period.end
+        for ref in read_refs(row.role("link")):
+            if ref.word == VOUCHER:
+                count = min(1, len(books.once(_vouchers).named(ref, day)))
+            else:
+                count = len(things_of(books).named(ref, day))
+            if count > 1:
+                yield Finding.of("link-ambiguous", _place(row, "link"), link=str(ref))
+            elif not count and not books.unusable(ITEM_OF.get(ref.word, LEDGER)):
+                yield Finding.of("link-unknown", _place(row, "link"), link=str(ref))
+    for row in _rows_with(books, "meeting"):
+        meetings, day = meetings_of(books), row.resource.period.end
+        for name in split_cell(row.role("meeting")):
+            if not meetings.named(name, day) and not meetings.lacks_minutes(day):
+                yield Finding.of("link-no-meeting", _place(row, "meeting"), link=name)
+
+
+def _rows_with(books: Books, role: str) -> Iterator[Row]:
+    for resource in books.resources(LEDGER):
+        table = resource.table
+        cells = table.values.get(table.schema.name_of(role) or "", ())
+        yield from (Row(resource, table, index) for index, cell in enumerate(cells) if cell)
+
+
+def _vouchers(books: Books) -> Vouchers:
+    return Vouchers((*books.entries, *books.transfers))
+
+
+def _place(row: Row, role: str) -> Place:
+    return Place(row.resource.path, row.line, row.table.schema.name_of(role))

@@ -1,0 +1,55 @@
+"""Reads the references by which a record names a contract, a project or a voucher."""
+
+from __future__ import annotations
+
+import unicodedata
+from functools import lru_cache
+from typing import NamedTuple
+
+from generator._internal.checks.books.wording import citations_in
+from generator._internal.system.lazy_regex import lazy_regex
+
+ITEM_OF = {
+    "合同": "contracts",
+    "项目": "projects",
+    "专项": "special_funds",
+    "往来": "debts",
+    "应收": "receivables",
+    "补偿": "land_compensation",
+    "分配": "distribution",
+}
+VOUCHER = "凭证"
+_SEPARATOR = lazy_regex("[;,、\n]")
+
+
+class Ref(NamedTuple):
+    """A reference such as 合同 2024-03. Its ``word`` is "" if only a key was written."""
+
+    word: str
+    key: str
+
+    def __str__(self) -> str:
+        return f"{self.word} {self.key}".strip()
+
+
+def split_cell(cell: str) -> list[str]:
+    """Return each of the values that a cell joins, in half-width signs."""
+    parts = _SEPARATOR.split(unicodedata.normalize("NFKC", cell))
+    return [part.strip() for part in parts if part.strip()]
+
+
+@lru_cache(maxsize=4_096)
+def read_refs(cell: str) -> tuple[Ref, ...]:
+    """Return the references in a cell of the role ``link``; in 专项 X01、X02 the word holds for both."""
+    found, word = [], ""
+    for part in split_cell(cell):
+        word = next((one for one in (*ITEM_OF, VOUCHER) if part.startswith(one)), word)
+        found.append(Ref(word, part.removeprefix(word).lstrip(": ")))
+    return tuple(dict.fromkeys(found))
+
+
+def bracketed_refs(text: str) -> tuple[Ref, ...]:
+    """Return the references that a text has in brackets, as ledgers without the column write them."""
+    if "（" not in text and "(" not in text:
+        return ()
+    return tuple(Ref(word, key) for word, key in citations_in(text, tuple(ITEM_OF)))

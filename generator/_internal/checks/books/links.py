@@ -1,0 +1,215 @@
+"""Links each entry to its thing, nature, meeting and period: the one place that guesses from words.
+
+What a field states is never overruled. Public pages use no guess.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cache, cached_property
+from pathlib import Path
+from typing import cast
+
+from generator._internal.checks.books import wording
+from generator._internal.checks.books.citations import Ref, bracketed_refs, read_refs
+from generator._internal.checks.books.meetings import Meeting, meetings_of
+from generator._internal.checks.books.named_times import days_named, period_named
+from generator._internal.checks.books.parties import parties_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.sameness import same_party
+from generator._internal.checks.books.things import UNSPECIFIED, Thing, things_of
+from generator._internal.checks.books.village_books import Books
+from generator._internal.config.yaml_reader import read_any
+from generator._internal.model.nature import Nature
+from generator._internal.model.period import Period
+
+# So much of a name must stand in a summary.
+_NAMED = 0.6
+
+
+def stated_cell(books: Books, entry: LedgerEntry, role: str) -> str:
+    """Return what the clerk has stated of ``entry`` in the column that plays ``role``."""
+    return entry.row.role(role)
+
+
+class Link:
+    """What one entry belongs to. Each part is worked out when it is first asked for."""
+
+    def __init__(self, books: Books, entry: LedgerEntry) -> None:
+        self._books, self._entry = books, entry
+
+    @cached_property
+    def category(self) -> str:
+        """Return the stated category; where that says nothing, the one that the summary suggests."""
+        entry = self._entry
+        return (entry.category in UNSPECIFIED and _suggested_category(entry)) or entry.category
+
+    @cached_property
+    def nature(self) -> Nature | None:
+        """Return why the money is neither earned nor spent, if so."""
+        natures = self._entry.row.resource.item.natures
+        is_linked = any(thing.item != "debts" for thing in self.stated_things)
+        return natures.get(self._entry.category if is_linked else self.category)
+
+    @cached_property
+    def refs(self) -> tuple[Ref, ...]:
+        """Return the references in its column, or else in brackets."""
+        entry = self._entry
+        cell = stated_cell(self._books, entry, "link")
+        return read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
+
+    @cached_property
+    def stated_things(self) -> tuple[Thing, ...]:
+        """Return the things that its references name."""
+        return things_of(self._books).meant(self.refs, self._entry.day) if self.refs else ()
+
+    @cached_property
+    def things(self) -> tuple[Thing, ...]:
+        """Return the stated things; lacking those, the only one that fits best."""
+        if self.stated_things:
+            return self.stated_things
+        best = max(self.evidence.values(), default=0)
+        found = tuple(thing for thing, weight in self.evidence.items() if weight == best)
+        return found if best and len(found) == 1 else ()
+
+    @cached_property
+    def evidence(self) -> Mapping[Thing, float]:
+        """Return each thing of a fitting side, category and year, with how much speaks for it."""
+        entry, things = self._entry, things_of(self._books)
+        fitting = (one for one in things.all if things.may_take(one, entry, self.nature))
+        return {one: self._weigh(one) for one in fitting if one.years_from(entry.day) <= 1}
+
+    def _weigh(self, thing: Thing) -> float:
+        """Return up to 3 for its name, 2 for its party and 1 for its amount."""
+        entry = self._entry
+        if wording.are_apart(thing.name, entry.summary):
+            return 0
+        share = wording.share_named(thing.name, entry.summary)
+        party, payee = wording.party_of(thing.party), parties_of(self._books, entry).payee
+        has_party = len(party) > 1 and (
+            party in entry.summary or bool(payee and same_party(thing.party, payee))
+        )
+        signs = (3 * share * (share >= _NAMED), 2 * has_party, abs(entry.amount) in thing.sums)
+        # Words of another category, such as a loan's interest, give way only to the amount and a name.
+        is_usual = thing.is_booked_as(entry, self.nature or self.category)
+        return sum(signs) if is_usual or (signs[2] and any(signs[:2])) else 0
+
+    @cached_property
+    def named_meeting(self) -> str:
+        """Return the text that names its meeting, on record or not: its column, or a dated remark."""
+        entry = self._entry
+        if cell := stated_cell(self._books, entry, "meeting"):
+            return cell
+        is_named = any(word in entry.remark for word in _word_lists()["meeting"])
+        return entry.remark if is_named and any(days_named(entry.remark, entry.day)) else ""
+
+    @cached_property
+    def meetings(self) -> tuple[Meeting, ...]:
+        """Return the meetings on record that it names; if it names none, those of its things."""
+        meetings = meetings_of(self._books)
+        if self.named_meeting:
+            return meetings.named(self.named_meeting, self._entry.day)
+        return tuple(dict.fromkeys(one for thing in self.things for one in meetings.of_thing(thing)))
+
+    @cached_property
+    def period(self) -> Period | None:
+        """Return the time that the money is for; it may be any run of months."""
+        entry = self._entry
+        return period_named(stated_cell(self._books, entry, "for_period") or entry.summary, entry.day)
+
+    @cached_property
+    def guessed(self) -> frozenset[str]:
+        """Return the names of the parts that nobody has stated."""
+        is_suggested = self.category != self._entry.category
+        parts = {
+            "things": self.things != self.stated_things,
+            "category": is_suggested,
+            "nature": is_suggested and self.nature,
+            "period": self.period and not stated_cell(self._books, self._entry, "for_period"),
+        }
+        return frozenset(name for name, is_guessed in parts.items() if is_guessed)
+
+
+class Links:
+    """The links of a village's entries."""
+
+    def __init__(self, books: Books) -> None:
+        self._books = books
+        self._links: dict[LedgerEntry, Link] = {}
+        self._pools: dict[str, list[LedgerEntry]] = {}
+
+    def __getitem__(self, entry: LedgerEntry) -> Link:
+        if entry not in self._links:
+            self._links[entry] = Link(self._books, entry)
+        return self._links[entry]
+
+    @cached_property
+    def _by_thing(self) -> Mapping[Thing, Sequence[LedgerEntry]]:
+        found: dict[Thing, list[LedgerEntry]] = {}
+        for entry in self._books.net_entries:
+            for thing in self[entry].things if entry.amount else ():
+                found.setdefault(thing, []).append(entry)
+        return found
+
+    def entries_of(self, thing: Thing) -> Sequence[LedgerEntry]:
+        """Return by day the net entries of both sides that belong to ``thing``; a refund is negative."""
+        return self._by_thing.get(thing, ())
+
+    def pool(self, thing: Thing) -> Sequence[LedgerEntry]:
+        """Return the net entries that no table counts, and that may belong to the table of ``thing``."""
+        if thing.item not in self._pools:
+            links = ((entry, self[entry]) for entry in self._books.net_entries if entry.amount)
+            self._pools[thing.item] = [
+                entry
+                for entry, link in links
+                if thing.is_booked_as(entry, link.nature or link.category)
+                and not any(one.has_side(entry) for one in link.things)
+            ]
+        return self._pools[thing.item]
+
+    def candidates(self, entry: LedgerEntry) -> Sequence[Thing]:
+        """Return the things that the clerk may pick from, likeliest first."""
+        evidence = self[entry].evidence
+        return sorted(evidence, key=lambda thing: -evidence[thing])
+
+
+def links_of(books: Books) -> Links:
+    """Return the village's links."""
+    return books.once(Links)
+
+
+def matter_of(entry: LedgerEntry) -> str:
+    """Return the summary less its dates, figures and words of paying."""
+    return wording.matter_of(entry.summary)
+
+
+def same_matter(first: LedgerEntry, second: LedgerEntry) -> bool:
+    """Return whether most of one summary's matter stands in the other, and they name no different places."""
+    shares = (wording.share_named(matter_of(a), b.summary) for a, b in ((first, second), (second, first)))
+    return any(share >= _NAMED for share in shares) and not wording.are_apart(first.summary, second.summary)
+
+
+def says(entry: LedgerEntry, words: str) -> bool:
+    """Return whether the summary has a word of the list called ``words``."""
+    return any(word in entry.summary for word in _word_lists()[words])
+
+
+@cache
+def _word_lists() -> Mapping[str, Sequence[str]]:
+    text = Path(__file__).with_name("words.yaml").read_text(encoding="utf-8")
+    return cast(Mapping[str, Sequence[str]], read_any(text).value)
+
+
+def _suggested_category(entry: LedgerEntry) -> str:
+    """Return the category of the schema's word that ends last, since a Chinese phrase ends with its head.
+
+    A nature goes first: 代缴医保 is no welfare.
+    """
+    item, summary = entry.row.resource.item, entry.summary
+    found = (
+        (category in item.natures or category == "利息", summary.rfind(word) + len(word), len(word), category)
+        for category, words in item.suggested.get("income" if entry.is_income else "expense", {}).items()
+        for word in words
+        if word in summary
+    )
+    return max(found, default=(False, 0, 0, ""))[-1]

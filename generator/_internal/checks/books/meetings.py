@@ -1,0 +1,221 @@
+"""The meetings on record: whether each passed, by its vote, and what it decided, by its fields."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from decimal import Decimal
+from enum import StrEnum
+from functools import cached_property
+from typing import NamedTuple
+
+from generator._internal.checks.books.citations import bracketed_refs, read_refs, split_cell
+from generator._internal.checks.books.named_times import days_named
+from generator._internal.checks.books.phrases.written_sums import sums_in
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.things import Thing, things_of
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.elections.quorum import SHORT_VOTES
+from generator._internal.model.finding import Finding
+
+# Where the records of meetings are: item, part, and the columns of the day, the matter, the text and the sum.
+_RECORDS = (
+    ("meeting", "", "会议日", "议题", "决议", ""),
+    ("group_council", "", "日期", "议题", "结果", ""),
+    ("one_matter", "", "表决日", "项目", "", "总投资"),
+    ("council", "通过", "日期", "项目", "", "预算"),
+    ("distribution", "", "通过日期", "名称", "说明", "成员分配"),
+)
+MEETING_ITEMS = tuple(item for item, *_columns in _RECORDS)
+VALID_FOR, RATIFIED_WITHIN = timedelta(730), timedelta(120)
+
+
+class Result(StrEnum):
+    """What a meeting made of a matter, as the column 结果 spells it."""
+
+    APPROVED = "同意"
+    REFUSED = "不同意"
+    ADDED = "追加"
+    DEFERRED = "缓交"
+    WAIVED = "减免"
+    REVOKED = "撤销"
+
+
+@dataclass(eq=False)
+class Meeting:
+    """A meeting on record. ``vote`` is the row of its last vote, or else its own.
+
+    ``total`` is the sum of a record that has a field for one. ``revoked_by`` took all of it back.
+    """
+
+    row: Row
+    title: str
+    text: str
+    days: tuple[date, ...]
+    vote: Row
+    total: Decimal | None = None
+    decisions: list[Decision] = field(default_factory=list)
+    revoked_by: Decision | None = None
+
+    @property
+    def ref(self) -> str:
+        """Return what a ledger's row writes to name it."""
+        resource = self.row.resource
+        return resource.stem if resource.item.name == "meeting" else self.day.isoformat()
+
+    @property
+    def day(self) -> date:
+        """Return the day on which it met."""
+        return self.days[0]
+
+    @cached_property
+    def passed(self) -> bool:
+        """Return whether its vote had a majority, and the quorum and the share that the law asks."""
+        return not lacks_majority(self.vote) and not shortfalls(self.vote)
+
+    @cached_property
+    def sums(self) -> Sequence[Decimal]:
+        """Return the sums that its minutes write. They may raise a question, and excuse nothing."""
+        return [self.total] if self.total else sums_in(f"{self.title}。{self.text}")
+
+
+class Decision(NamedTuple):
+    """One line of what a meeting decided."""
+
+    row: Row
+    meeting: Meeting
+    matter: str
+    result: str
+    things: tuple[Thing, ...]
+    amount: Decimal | None
+    until: date | None
+
+
+class Decided(NamedTuple):
+    """What holds of one thing after all decisions on it; ``rows`` include those that revoked others."""
+
+    rows: tuple[Row, ...] = ()
+    approved: Decimal | None = None
+    waived: Decimal = Decimal(0)
+    deferred_to: date | None = None
+    is_refused: bool = False
+
+    def after(self, decision: Decision) -> Decided:
+        """Return what holds once ``decision`` is passed too."""
+        now, amount = self._replace(rows=(*self.rows, decision.row)), decision.amount
+        match decision.result:
+            case Result.APPROVED:
+                return now._replace(approved=amount or self.approved, is_refused=False)
+            case Result.ADDED if self.approved is not None and amount:
+                return now._replace(approved=self.approved + amount)
+            case Result.DEFERRED:
+                return now._replace(deferred_to=decision.until or self.deferred_to)
+            case Result.WAIVED:
+                return now._replace(waived=self.waived + (amount or 0))
+            # To refuse a later request takes back nothing that was granted.
+            case Result.REFUSED if not self.rows:
+                return now._replace(is_refused=True)
+            case Result.REVOKED:
+                return Decided(now.rows, is_refused=True)
+        return now
+
+
+class Meetings:
+    """A village's meetings, oldest first."""
+
+    def __init__(self, books: Books) -> None:
+        self.all = sorted(_read_meetings(books), key=lambda meeting: meeting.day)
+        self._unread = [one.period for item in MEETING_ITEMS for one in books.unusable(item)]
+        self._by_stem = {one.ref: one for one in self.all if one.row.resource.item.name == "meeting"}
+        self._about: dict[Thing, list[Meeting]] = {}
+        things = things_of(books)
+        for row in books.rows("meeting", "决定"):
+            meeting, name_of = self._by_stem[row.resource.stem], row.table.schema.name_of
+            about = things.meant(read_refs(row.role("link")), meeting.day)
+            amount, until = row.number(name_of("amount")), row.day(name_of("until"))
+            decision = Decision(row, meeting, row.role("lead"), row.role("result"), about, amount, until)
+            meeting.decisions.append(decision)
+            changed = self._by_stem.get(meeting.row.role("changes").removeprefix("meeting/"))
+            if changed and meeting.passed and decision.result == Result.REVOKED and not row.role("link"):
+                changed.revoked_by = decision
+        for meeting in self.all:
+            decided = [thing for one in meeting.decisions for thing in one.things]
+            for thing in decided or things.meant(bracketed_refs(meeting.title + meeting.text), meeting.day):
+                self._about.setdefault(thing, []).append(meeting)
+            if meeting.row.resource.item.name == "distribution":
+                self._about.setdefault(things.of_row(meeting.row), []).append(meeting)
+
+    def named(self, text: str, near: date) -> tuple[Meeting, ...]:
+        """Return the meetings that ``text`` names by their files or their days, as seen from ``near``."""
+        found: list[Meeting] = []
+        for part in split_cell(text):
+            if meeting := self._by_stem.get(part.removeprefix("meeting/").removesuffix(".yaml")):
+                found.append(meeting)
+            elif "--" not in part and (days := set(days_named(part, near + RATIFIED_WITHIN))):
+                found += (one for one in self.all if not days.isdisjoint(one.days))
+        return tuple(dict.fromkeys(found))
+
+    def of_thing(self, thing: Thing) -> tuple[Meeting, ...]:
+        """Return the meetings that a thing's row names, and those that name the thing."""
+        cell = thing.row.text("决议") or thing.row.text("决定会议")
+        named = self.named(cell, thing.rows[0].resource.period.end - RATIFIED_WITHIN)
+        return tuple(dict.fromkeys((*named, *self._about.get(thing, ()))))
+
+    def in_time(self, day: date) -> list[Meeting]:
+        """Return those that passed, near enough to ``day`` to have decided or ratified what was done then."""
+        start, end = day - VALID_FOR, day + RATIFIED_WITHIN
+        return [one for one in self.all if start <= one.day <= end and one.passed and not one.revoked_by]
+
+    def lacks_minutes(self, day: date) -> bool:
+        """Return whether a record is held back that may have decided what was done on ``day``."""
+        return any(one.start <= day + RATIFIED_WITHIN and day - VALID_FOR <= one.end for one in self._unread)
+
+    def decided(self, thing: Thing) -> Decided:
+        """Return what the meetings that passed have decided on ``thing``."""
+        decided = Decided()
+        for meeting in dict.fromkeys(self._about.get(thing, ())):
+            own = [one for one in meeting.decisions if thing in one.things and meeting.passed]
+            if own and meeting.revoked_by:
+                is_refused = decided.is_refused or not decided.rows
+                rows = (*decided.rows, meeting.revoked_by.row)
+                decided = decided._replace(rows=rows, is_refused=is_refused)
+                continue
+            for decision in own:
+                decided = decided.after(decision)
+        return decided
+
+
+def meetings_of(books: Books) -> Meetings:
+    """Return the village's meetings."""
+    return books.once(Meetings)
+
+
+def _read_meetings(books: Books) -> Iterator[Meeting]:
+    votes: dict[str, list[Row]] = {}
+    for vote in books.rows("meeting", "表决"):
+        votes.setdefault(vote.resource.path, []).append(vote)
+    for item, part, day, matter, text, total in _RECORDS:
+        for row in books.rows(item, part):
+            own = votes.get(row.resource.path, [])
+            days = (row.day(day) or row.resource.period.end, *filter(None, (one.day("日期") for one in own)))
+            yield Meeting(row, row.text(matter), row.text(text), days, (row, *own)[-1], row.number(total))
+
+
+def shortfalls(vote: Row) -> list[Finding]:
+    """Return the warnings that too few took part in ``vote`` or agreed; a document's last vote counts too."""
+    rows = [(vote.table, vote.index)]
+    if not vote.part and (votes := vote.resource.parts.get("表决")):
+        rows.append((votes, len(votes) - 1))
+    return [
+        one
+        for one in vote.resource.findings
+        if one.code in SHORT_VOTES
+        and any(one.place.line == table.line_of(index, one.place.column or "") for table, index in rows)
+    ]
+
+
+def lacks_majority(vote: Row) -> bool:
+    """Return whether no more than half of those present were in favour."""
+    yes, present = vote.number("同意" if vote.text("同意") else "赞成"), vote.number("实到")
+    return yes is not None and present is not None and 2 * yes <= present

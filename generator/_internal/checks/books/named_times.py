@@ -1,0 +1,59 @@
+"""Reads the days and periods that a cell names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import date
+
+from generator._internal.checks.books.wording import in_figures, plain
+from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
+
+_NUMBER = r"\d\d?|[一二三四五六七八九十]{1,3}"
+_DAY = lazy_regex(
+    rf"(?<![\d.-])(?:(20\d\d)[-./年])?({_NUMBER})[-./月]({_NUMBER})(?![\d月万元])|(20\d\d)(\d\d)(\d\d)"
+)
+_YEAR = lazy_regex(r"(?<!\d)(20\d\d)年")
+_MONTHS = lazy_regex(rf"(?<!\d)(?:({_NUMBER})[-—~至到、])?({_NUMBER})(月|季度)|([上下])半年")
+# Money is paid in arrears more often than in advance.
+_MONTHS_AHEAD = 3
+
+
+def days_named(text: str, latest: date) -> Iterator[date]:
+    """Yield each day in ``text``; one without a year is the last such day up to ``latest``."""
+    for found in _DAY.findall(plain(text)):
+        year, *rest = found[3:] if found[3] else found[:3]
+        with suppress(ValueError):
+            month, day = (int(in_figures(number)) for number in rest)
+            yield date(int(year or latest.year - ((month, day) > (latest.month, latest.day))), month, day)
+
+
+def period_named(text: str, near: date) -> Period | None:
+    """Return the year, or the span of the months, quarters and half-years, that ``text`` names."""
+    text = plain(text)
+    with suppress(ValueError):
+        return Period.parse(text.upper())
+    with suppress(ValueError):
+        year, months = _YEAR.search(text), list(_months_in(text))
+        if not months:
+            return Period.parse(year[1]) if year else None
+        first, last = months[0], months[-1]
+        start = date(int(year[1]) if year else near.year - (first > near.month + _MONTHS_AHEAD), first, 1)
+        end = Period.holding(date(start.year + (last < first), last, 1), "month").end
+        usual = (Period.holding(start, kind) for kind in ("quarter", "half", "year"))
+        return next(
+            (one for one in usual if (one.start, one.end) == (start, end)), Period(start, end, "month")
+        )
+    return None
+
+
+def _months_in(text: str) -> Iterator[int]:
+    """Yield the first and the last month of each time named; raises ValueError for what is no number."""
+    for first, last, unit, half in _MONTHS.findall(text):
+        if half:
+            yield from (1, 6) if half == "上" else (7, 12)
+        else:
+            length = 1 if unit == "月" else 3
+            yield (int(in_figures(first or last)) - 1) * length + 1
+            yield int(in_figures(last)) * length

@@ -1,0 +1,98 @@
+"""Takes reversals and refunds off the ledger's entries, by their fields alone."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+
+from generator._internal.checks.books.citations import VOUCHER, Ref, bracketed_refs, read_refs
+from generator._internal.checks.books.rows import LedgerEntry, Reversal
+from generator._internal.checks.books.wording import plain
+from generator._internal.system.lazy_regex import lazy_regex
+
+_MONTH = lazy_regex(r"(20\d\d)[-./年](\d\d?)月?\s*")
+_PADDING = lazy_regex(r"(?<!\d)0+(?=\d)|\W")
+_REACH = timedelta(366)
+
+
+class Vouchers:
+    """Entries by their month and voucher."""
+
+    def __init__(self, entries: Sequence[LedgerEntry]) -> None:
+        self._entries: dict[tuple[int, int, str], list[LedgerEntry]] = {}
+        for entry in entries:
+            if number := entry.row.role("voucher"):
+                self._entries.setdefault((entry.day.year, entry.day.month, _bare(number)), []).append(entry)
+
+    def named(self, ref: Ref, day: date) -> Sequence[LedgerEntry]:
+        """Return the entries of 凭证 2026-07 记-008; without a month, it is that of ``day``."""
+        match = _MONTH.match(ref.key)
+        year, month = map(int, match.groups()) if match else (day.year, day.month)
+        return self._entries.get((year, month, _bare(ref.key[match.end() if match else 0 :])), ())
+
+
+def _bare(number: str) -> str:
+    return _PADDING.sub("", plain(number))
+
+
+def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
+    """Return ``entries``, each less what others took back; one that is cancelled stays with 0.
+
+    An entry takes back the voucher that it names. A negative one that names none takes back the last entry
+    of the same amount, side, entity and category; what fits no entry stays negative.
+    """
+    if not any(entry.amount < 0 or VOUCHER in entry.row.role("link") for entry in entries):
+        return entries
+    found = [replace(entry) for entry in entries]
+    vouchers, alike, used = Vouchers(found), dict[object, list[LedgerEntry]](), set[LedgerEntry]()
+    # A reversal may stand before its entry of the same day.
+    for entry in sorted(found, key=lambda one: (one.day, one.amount < 0)):
+        earlier = alike.setdefault((abs(entry.amount), entry.is_income, entry.entity, entry.category), [])
+        if meant := _vouched(entry, vouchers) or _last_alike(entry, earlier):
+            _take_off(entry, meant)
+            if not entry.amount:
+                used.add(entry)
+        elif entry.amount > 0:
+            earlier.append(entry)
+    return [entry for entry in found if entry not in used]
+
+
+def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
+    """Return what ``undo`` names and can take back, likeliest first. A loan that is repaid was still lent."""
+    refs, natures = read_refs(undo.row.role("link")), undo.row.resource.item.natures
+    found = [
+        one
+        for ref in refs
+        if ref.word == VOUCHER
+        for one in vouchers.named(ref, undo.day)
+        if one.amount > 0
+        and one.day <= undo.day
+        and (one.is_income == undo.is_income) == (undo.amount < 0)
+        and (undo.amount < 0 or natures.keys().isdisjoint((undo.category, one.category)))
+    ]
+    return sorted(found, key=lambda one: (one.entity != undo.entity, one.amount != abs(undo.amount)))
+
+
+def _last_alike(undo: LedgerEntry, earlier: Sequence[LedgerEntry]) -> list[LedgerEntry]:
+    if undo.amount >= 0 or VOUCHER in undo.row.role("link"):
+        return []
+    ours = _refs(undo)
+    for one in reversed(earlier):
+        if undo.day - one.day > _REACH:
+            break
+        if one.amount == -undo.amount and (not ours or _refs(one) in ((), ours)):
+            return [one]
+    return []
+
+
+def _refs(entry: LedgerEntry) -> tuple[Ref, ...]:
+    return read_refs(entry.row.role("link")) or bracketed_refs(entry.summary + entry.remark)
+
+
+def _take_off(undo: LedgerEntry, meant: Sequence[LedgerEntry]) -> None:
+    for one in meant:
+        if share := min(abs(undo.amount), one.amount):
+            one.amount -= share
+            undo.amount -= share.copy_sign(undo.amount)
+            one.row = replace(one.row, reversals=(*one.row.reversals, Reversal(undo.row, undo.day, share)))
