@@ -1,0 +1,233 @@
+"""Holds a table's sums against the ledger: first its linked money, then the pool of unlinked money."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+from functools import cached_property
+from math import inf
+from operator import attrgetter
+
+from generator._internal.checks.books.links import links_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum
+from generator._internal.checks.books.things import UNSPECIFIED, Thing
+from generator._internal.checks.books.village_books import Books, months_between
+from generator._internal.model.table import ZERO
+
+# How much of each entry is counted.
+Shares = dict[LedgerEntry, Decimal]
+# These go with a contract or a loan, and are no part of its sum.
+_BESIDE = ("利息", "税费")
+
+
+@dataclass(slots=True, eq=False)
+class BookedSum:
+    """What the ledger has of the sum ``stated``, and what is ``missing`` after all of it.
+
+    Money is ``linked`` by the clerk, ``guessed`` by its words or its amount, or ``pooled``: only its category
+    and its time fit. The ``surplus`` is linked or guessed money of its time that no row needs.
+    """
+
+    stated: TableSum
+    missing: Decimal
+    linked: Shares = field(default_factory=dict)
+    guessed: Shares = field(default_factory=dict)
+    pooled: Shares = field(default_factory=dict)
+    surplus: Shares = field(default_factory=dict)
+
+    @property
+    def entries(self) -> list[LedgerEntry]:
+        """Return its own entries by day; the pooled ones are not among them."""
+        return sorted({**self.linked, **self.guessed, **self.surplus}, key=attrgetter("day"))
+
+    @property
+    def booked(self) -> Decimal:
+        """Return the money of its own entries."""
+        return total(self.linked) + total(self.guessed) + total(self.surplus)
+
+    def is_comparable(self, books: Books) -> bool:
+        """Return whether all months are known in which the missing money may stand."""
+        one = self.stated
+        since, until = one.since, max(one.since, one.until)
+        if one.kind is RENT and (self.booked or self.pooled):
+            # Rent that comes in parts may come in any month since it was let.
+            since = min(since, max(one.start, one.row.day("开始日") or one.start))
+        is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
+        return books.covers(since, until) and not is_broken
+
+
+def total(shares: Mapping[LedgerEntry, Decimal]) -> Decimal:
+    """Return the money of ``shares``."""
+    return sum(shares.values(), ZERO)
+
+
+def booked_sums(books: Books, item: str) -> Sequence[BookedSum]:
+    """Return the item's sums with their money. Within one item no 元 of the ledger counts twice."""
+    known = books.once(_known)
+    if item not in known:
+        known[item] = _Sharing(books, item, guesses=True).with_pool() if books.resources(item) else []
+    return known[item]
+
+
+def linked_sums(books: Books, item: str) -> Sequence[BookedSum]:
+    """Return the item's sums with only the money whose link is stated."""
+    return _Sharing(books, item, guesses=False).sums
+
+
+def accounted_entries(books: Books) -> set[LedgerEntry]:
+    """Return the entries that a row of some table accounts for; ask through ``books.once``."""
+    sums = (one for item in READERS for one in booked_sums(books, item))
+    return {entry for one in sums for entry in (*one.linked, *one.guessed)}
+
+
+def _known(_books: Books) -> dict[str, Sequence[BookedSum]]:
+    return {}
+
+
+class _Sharing:
+    """Shares out the ledger's money among one item's sums, the surest claims first."""
+
+    def __init__(self, books: Books, item: str, *, guesses: bool) -> None:
+        self._books, self._item, self._links = books, item, links_of(books)
+        self._used: Shares = {}
+        self.sums = [BookedSum(one, max(one.amount - one.elsewhere, ZERO)) for one in READERS[item](books)]
+        of_thing = self._links.entries_of if guesses else books.once(_stated_entries).__getitem__
+        self._own: dict[BookedSum, list[LedgerEntry]] = {}
+        for one in self.sums:
+            entries = dict.fromkeys(entry for thing in one.stated.things for entry in of_thing(thing))
+            own = [entry for entry in entries if self._counts(one.stated.kind, entry)]
+            # Entries for it alone, then those for several things, then guesses.
+            self._own[one] = sorted(own, key=lambda e: len(self._links[e].stated_things) or inf)
+        for fits in (self._is_all_of, self._is_in_time, self._is_near):
+            for one in self._short:
+                for entry in (entry for entry in self._own[one] if fits(one.stated, entry)):
+                    self._take(one, [entry], one.linked if self._links[entry].stated_things else one.guessed)
+        if not guesses:
+            self._leave_surplus()
+
+    def with_pool(self) -> Sequence[BookedSum]:
+        """Return the sums, after those that still lack money have drawn on what is linked to nothing."""
+        for one in self._short:
+            same = self._books.once(_by_amount).get(one.missing, ())
+            free = (e for e in same if e not in self._used and self._is_free(one.stated, e))
+            fitting = (e for e in free if self._fits(one.stated.kind, e) or e.category in UNSPECIFIED)
+            self._take(one, sorted(fitting, key=lambda e: not self._is_in_time(one.stated, e)), one.guessed)
+        for kind in dict.fromkeys(one.stated.kind for one in self._short):
+            self._draw_on_pool(kind)
+        self._leave_surplus()
+        return self.sums
+
+    def _draw_on_pool(self, kind: Kind) -> None:
+        side = self._books.incomes if kind.is_income else self._books.payments
+        pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
+        pool.sort(key=lambda entry: bool(self._links[entry].things))
+        short = [one for one in self._short if one.stated.kind == kind]
+        # If one row lacks just what the table lacks, it is likely the one.
+        lacking = sum(one.missing for one in short) - sum(map(self._left, pool))
+        short.sort(key=lambda one: (one.missing == lacking, one.stated.start, one.missing))
+        for fits in (self._is_in_time, self._is_near):
+            for one in (one for one in short if one.missing):
+                pool = [entry for entry in pool if self._left(entry)]
+                self._take(
+                    one, (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e)), one.pooled
+                )
+
+    @cached_property
+    def _running_costs(self) -> set[LedgerEntry]:
+        """Return the grants that the table of running costs has, unless it repeats a special fund."""
+        if self._item != "special_funds":
+            return set()
+        ours = {(one.stated.end, one.stated.amount) for one in self.sums}
+        theirs, totals = booked_sums(self._books, "operating_funds"), defaultdict[object, Decimal](Decimal)
+        taken: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
+        for one in theirs:
+            totals[one.stated.end] += one.stated.amount
+        for one in theirs:
+            if ours.isdisjoint(
+                (one.stated.end, amount) for amount in (one.stated.amount, totals[one.stated.end])
+            ):
+                for entry, share in (one.guessed | one.pooled).items():
+                    taken[entry] += share
+        return {entry for entry, share in taken.items() if share == entry.amount}
+
+    @property
+    def _short(self) -> list[BookedSum]:
+        return [one for one in self.sums if one.missing]
+
+    def _left(self, entry: LedgerEntry) -> Decimal:
+        return entry.amount - self._used.get(entry, ZERO)
+
+    def _take(self, one: BookedSum, entries: Iterable[LedgerEntry], shares: Shares) -> None:
+        for entry in entries:
+            if share := min(self._left(entry), one.missing):
+                shares[entry] = shares.get(entry, ZERO) + share
+                self._used[entry] = self._used.get(entry, ZERO) + share
+                one.missing -= share
+            if not one.missing:
+                return
+
+    def _leave_surplus(self) -> None:
+        for one in self.sums:
+            for entry in self._own[one]:
+                if self._left(entry) and self._is_in_time(one.stated, entry):
+                    one.surplus[entry], self._used[entry] = self._left(entry), entry.amount
+
+    def _counts(self, kind: Kind, entry: LedgerEntry) -> bool:
+        """Return whether a thing's entry is its money: a contract's deposit is no rent."""
+        nature = entry.row.resource.item.natures.get(entry.category)
+        is_other = entry.category in _BESIDE or (nature is not None and nature not in kind.categories)
+        return entry.is_income == kind.is_income and (kind.repeats or not is_other)
+
+    def _fits(self, kind: Kind, entry: LedgerEntry) -> bool:
+        """Return whether the stated category or the guessed one is of ``kind``."""
+        if not kind.categories or entry.category in kind.categories:
+            return not kind.categories or self._links[entry].nature in (None, *kind.categories)
+        link = self._links[entry]
+        return (link.nature or link.category) in ("", *kind.categories)
+
+    def _is_free(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether nothing stated keeps an entry from a sum. A guess does so only outside its time."""
+        if entry.is_income != stated.kind.is_income or not self._is_near(stated, entry):
+            return False
+        link = self._links[entry]
+        things = link.stated_things if self._is_in_time(stated, entry) else link.things
+        # The table of debts repeats the others' money, so a link to it leaves that free for them.
+        others = (one.item for one in things if one.has_side(entry))
+        return not any(item == self._item or not (stated.kind.repeats or item == "debts") for item in others)
+
+    def _is_all_of(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry is the whole sum; a refund counts as early, to be made up by the rest."""
+        return (entry.amount == stated.amount or entry.amount < 0) and self._is_in_time(stated, entry)
+
+    def _is_in_time(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry is for the sum's time: rent and dividends by their period, else by day."""
+        period, own = (
+            self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None,
+            stated.row.resource.period,
+        )
+        if period is None:
+            return stated.start <= entry.day <= stated.end
+        return period.start <= own.end and own.start <= period.end
+
+    def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:
+        rent = stated.row.number("年租金")
+        is_ahead = bool(rent and entry.day < stated.start and entry.amount >= 2 * rent)
+        return is_ahead or stated.is_near(entry.day) or self._is_in_time(stated, entry)
+
+
+def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:
+    found, links = defaultdict[Thing, list[LedgerEntry]](list), links_of(books)
+    for entry in books.net_entries:
+        for thing in links[entry].stated_things if entry.amount else ():
+            found[thing].append(entry)
+    return found
+
+
+def _by_amount(books: Books) -> Mapping[Decimal, Sequence[LedgerEntry]]:
+    found: dict[Decimal, list[LedgerEntry]] = {}
+    for entry in books.net_entries:
+        found.setdefault(entry.amount, []).append(entry)
+    return found

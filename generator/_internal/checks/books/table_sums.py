@@ -1,0 +1,237 @@
+"""Reads from a village's tables the sums that its ledger should show, and when."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import partial
+from typing import NamedTuple
+
+from generator._internal.checks.books.citations import ITEM_OF, Ref
+from generator._internal.checks.books.named_times import days_named
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.things import Thing, things_of
+from generator._internal.checks.books.village_books import Books
+from generator._internal.model.nature import Nature
+from generator._internal.model.table import ZERO
+
+_DAY, _MONTH, _YEAR = timedelta(1), timedelta(31), timedelta(365)
+OWED_TO_US = ("应收款", "其他债权")
+
+
+class Kind(NamedTuple):
+    """The side and the ``categories`` or natures under which a kind of money is booked; none means any.
+
+    One that ``repeats`` may be money that another table states too.
+    """
+
+    is_income: bool
+    categories: tuple[str, ...] = ()
+    repeats: bool = False
+
+
+RENT = Kind(True, ("发包收入", "租赁收入"))
+COLLECTED = Kind(True, (*RENT.categories, "经营收入", "其他收入", Nature.RECOVERED), repeats=True)
+SALE = Kind(True, ("其他收入",))
+GRANT = Kind(True, ("财政补助", "社会捐赠", Nature.PASSED_ON))
+OTHER_GRANT = GRANT._replace(repeats=True)
+GIFT = Kind(True, ("社会捐赠",), repeats=True)
+COMPENSATION = Kind(True, ("其他收入", Nature.PASSED_ON))
+TO_HOUSEHOLDS = Kind(False, ("其他支出", Nature.PASSED_ON))
+WORKS = Kind(False, ("工程建设",))
+DIVIDEND = Kind(False, ("分红",))
+BORROWED, REPAID = Kind(True, (Nature.BORROWED,)), Kind(False, (Nature.REPAID,))
+SETTLED = Kind(False, repeats=True)
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class TableSum:
+    """The ``amount`` in 元 that ``column`` of ``row`` says came in or went out from ``start`` to ``end``.
+
+    The ledger may have it up to ``leeway`` before, and a month after, linked to any of ``things``. It can
+    lack it only if it is known from ``since`` to ``until``. So much of it lies ``elsewhere``: stated as off
+    the books, or paid before the ledger's first month.
+    """
+
+    row: Row
+    column: str
+    amount: Decimal
+    kind: Kind
+    things: tuple[Thing, ...]
+    start: date
+    end: date
+    since: date
+    until: date
+    leeway: timedelta = _MONTH
+    elsewhere: Decimal = ZERO
+
+    def is_near(self, day: date) -> bool:
+        """Return whether its money may be booked on ``day``."""
+        return self.start - self.leeway <= day <= self.end + _MONTH
+
+
+def off_books(row: Row) -> Decimal:
+    """Return what a row states to be paid or held elsewhere."""
+    return row.number(row.table.schema.name_of("off_books")) or ZERO
+
+
+def posting_days(books: Books) -> Mapping[tuple[str, str], date]:
+    """Return by item and stem the day on which a table was last reviewed or posted."""
+    lines = books.package.publications
+    days = ((line.reviewed_on or line.posted_from, line.item, line.stem) for line in lines)
+    return {(item, stem): day for day, item, stem in sorted(one for one in days if one[0]) if day}
+
+
+def drawn_up(books: Books, row: Row) -> date:
+    """Return the last day that a row can tell of: a yearly table is drawn up while its year runs."""
+    posted = books.once(posting_days).get((row.resource.item.name, row.resource.stem))
+    return min(row.resource.period.end, posted or books.as_of)
+
+
+def _of_period(books: Books, row: Row, column: str, kind: Kind) -> TableSum:
+    period, item = row.resource.period, row.resource.item.name
+    until = period.end
+    if period.kind == "year":
+        drawn, last = drawn_up(books, row), books.last_day
+        is_posted = (item, row.resource.stem) in books.once(posting_days)
+        until = (drawn + _DAY).replace(day=1) - _DAY if is_posted else min(drawn, last)
+        # What fell due after the ledger's last day may already be in the table.
+        days = filter(None, map(row.day, ("约定付款日", "约定日", "完工日", "验收日")))
+        until = max([period.start, until, *(day for day in days if day <= drawn)])
+    things = (things_of(books).of_row(row),) if item in ITEM_OF.values() else ()
+    span = period.start, period.end, period.start, until
+    return TableSum(row, column, row.number(column) or ZERO, kind, things, *span, elsewhere=off_books(row))
+
+
+def _rents(books: Books) -> Iterator[TableSum]:
+    for row in books.rows("contracts"):
+        one, due = _of_period(books, row, "已收", RENT), row.day("约定付款日")
+        since = max(one.start, row.day("签订日") or row.day("开始日") or one.start)
+        # A year's rent that is paid in full was paid about its day, whatever other months are missing.
+        if due and (due < one.start or (due <= one.until and not row.number("欠收"))):
+            since = due
+        yield replace(one, since=since, leeway=max(2 * _MONTH, one.start - since + _MONTH))
+
+
+def _receivables(books: Books) -> Iterator[TableSum]:
+    """Yield what was collected since the table before; 已收 counts from the debt's beginning."""
+    things = things_of(books)
+    for thing in things.of_item("receivables"):
+        for earlier, row in zip((None, *thing.rows), thing.rows, strict=False):
+            one = _of_period(books, row, "已收", COLLECTED)
+            one = replace(one, things=(thing, *things.meant([Ref("合同", row.text("合同号"))], one.end)))
+            if earlier is None:
+                start = min(one.start, (row.day("约定日") or one.start).replace(month=1, day=1))
+                yield replace(one, since=start, leeway=one.start - start + _YEAR)
+            else:
+                start = earlier.resource.period.end + _DAY
+                yield replace(
+                    one, amount=one.amount - (earlier.number("已收") or 0), start=start, since=start
+                )
+
+
+def _sales(books: Books) -> Iterator[TableSum]:
+    for row in _first_listed(books, "assets", ("编号", "名称", "处置收入")):
+        one = _of_period(books, row, "处置收入", SALE)
+        since = min(days_named(row.text("处置决议"), one.end), default=one.start)
+        yield replace(one, start=min(since, one.start), since=since)
+
+
+def _compensation(books: Books) -> Iterator[TableSum]:
+    """Yield each row's retained part, and each project's part for households as it comes in and goes out."""
+    projects: dict[tuple[str, str], list[TableSum]] = {}
+    for row in _first_listed(books, "land_compensation", ("主体", "项目", "补偿种类", "收到", "集体留用")):
+        one = _of_period(books, row, "集体留用", COMPENSATION)
+        one = replace(one, since=one.start - _MONTH, end=one.end + 2 * _MONTH, leeway=_YEAR / 2)
+        projects.setdefault((row.resource.path, row.role("lead")), []).append(one)
+    for own in projects.values():
+        # One transfer commonly pays all kinds of a project's compensation.
+        things = tuple(thing for one in own for thing in one.things)
+        yield from (replace(one, things=things) for one in own)
+        if shares := {one: amount for one in own if (amount := one.row.number("分配到户"))}:
+            first, total = next(iter(shares)), sum(shares.values(), ZERO)
+            passing = replace(first, column="分配到户", amount=total, things=things, elsewhere=ZERO)
+            yield passing
+            yield replace(passing, kind=TO_HOUSEHOLDS, until=first.end, end=max(first.end, books.last_day))
+
+
+def _first_listed(books: Books, item: str, columns: tuple[str, ...]) -> Iterator[Row]:
+    """Yield the rows that no earlier table has with the same cells in ``columns``."""
+    seen: dict[object, str] = {}
+    for row in books.rows(item):
+        if seen.setdefault(tuple(map(row.text, columns)), row.resource.path) == row.resource.path:
+            yield row
+
+
+def _funds(item: str, column: str, kind: Kind, books: Books) -> Iterator[TableSum]:
+    seen = set()
+    for row in books.rows(item):
+        is_goods = row.text("种类") == "物资" or (item == "donations" and row.text("款物")[-1:] not in "款金")
+        factor = {"元": 1, "万元": 10_000, "": 0 if is_goods else 1}.get(row.role("measure"))
+        if not factor or (item == "operating_funds" and row.text("来源") in ("集体", "其他")):
+            continue
+        one, day = _of_period(books, row, column, kind), row.day(row.table.schema.name_of("date"))
+        one = replace(one, amount=one.amount * factor)
+        if day is None:
+            yield one
+        elif (receipt := (row.text("编号"), day, one.amount)) not in seen:
+            seen.add(receipt)
+            yield replace(one, start=min(day, one.start), since=day, until=min(one.end, day + _MONTH))
+
+
+def _works(books: Books) -> Iterator[TableSum]:
+    """Yield each project's 已付 from its newest row, since it counts from the project's beginning."""
+    first = min((month.start for month in books.months), default=date.min)
+    for thing in things_of(books).of_item("projects"):
+        one, listed = _of_period(books, thing.row, "已付", WORKS), thing.rows[0].resource.period.start
+        since, before = thing.row.day("开工日") or thing.row.day("开标日") or listed, ZERO
+        for row in (row for row in thing.rows if row.resource.period.end < first):
+            since, before = row.resource.period.end + _DAY, (row.number("已付") or ZERO) - off_books(row)
+        one = replace(one, start=min(since, listed), end=max(one.end, books.last_day), leeway=_YEAR / 2)
+        yield replace(one, since=since, elsewhere=one.elsewhere + before)
+
+
+def _dividends(books: Books) -> Iterator[TableSum]:
+    for row in books.rows("distribution"):
+        one = _of_period(books, row, "成员分配", DIVIDEND)
+        passed, due = row.day("通过日期") or one.end, row.day("发放起")
+        start, until = min(passed, one.end + _DAY), due + 2 * _MONTH if due else passed + 6 * _MONTH
+        one = replace(one, amount=one.amount + (row.number("其他分配") or ZERO), since=passed, until=until)
+        yield replace(one, start=start, end=max(start + _YEAR - 2 * _MONTH, until))
+
+
+def _debts(books: Books) -> Iterator[TableSum]:
+    """Yield what was borrowed, repaid, collected and settled; where that is not stated, the net change."""
+    for thing in things_of(books).of_item("debts"):
+        closing = None
+        for row in thing.rows:
+            opening = row.number("期初余额") if row.text("期初余额") else closing
+            closing = row.number("期末余额")
+            more, less = row.number("本期增加"), row.number("本期减少")
+            if more is None and less is None:
+                if opening is None or closing is None:
+                    continue
+                more, less = max(closing - opening, ZERO), max(opening - closing, ZERO)
+            kind = COLLECTED if row.text("种类") in OWED_TO_US else SETTLED
+            if row.text("种类") == "借款":
+                kind = REPAID
+                yield replace(_of_period(books, row, "本期增加", BORROWED), amount=more or ZERO)
+            yield replace(_of_period(books, row, "本期减少", kind), amount=less or ZERO)
+
+
+READERS: Mapping[str, Callable[[Books], Iterator[TableSum]]] = {
+    "contracts": _rents,
+    "projects": _works,
+    "land_compensation": _compensation,
+    "assets": _sales,
+    "special_funds": partial(_funds, "special_funds", "收到", GRANT),
+    "donations": partial(_funds, "donations", "收到", GIFT),
+    "distribution": _dividends,
+    "relief_funds": partial(_funds, "relief_funds", "接收", OTHER_GRANT),
+    "operating_funds": partial(_funds, "operating_funds", "实际到账", OTHER_GRANT),
+    "assist_government": partial(_funds, "assist_government", "到账", OTHER_GRANT),
+    "receivables": _receivables,
+    "debts": _debts,
+}
