@@ -47,7 +47,8 @@ class Flag:
     One that ``is_likely`` rests on a link that no key declares, on a sum read from words, or on records with
     gaps; the ``caveat``, which is part of its message, names those gaps.
     An amount that ``is_estimate`` moves with other rows than its own. ``stand_in`` ranks a flag without one.
-    ``joined`` names the red flags whose questions it puts too.
+    ``joined`` names the red flags whose questions it puts too, and ``details`` are what a list folds away.
+    One that ``is_gap`` only lacks a link, and is no flag until an auditor asks about it.
     """
 
     name: str
@@ -65,6 +66,13 @@ class Flag:
     reference: str = ""
     caveat: str = ""
     joined: tuple[str, ...] = ()
+    details: tuple[str, ...] = ()
+    is_gap: bool = False
+
+    @property
+    def text(self) -> str:
+        """Return its message with its details."""
+        return "".join((self.message, *self.details))
 
     def covers(self, other: Flag) -> bool:
         """Return whether it has all rows of ``other`` and as much money, and so may stand for it."""
@@ -147,6 +155,7 @@ class NotCompared(NamedTuple):
     quotes_minutes: bool = False
     names_rows: bool = False
     gap: Flag | None = None
+    lacks: str = ""
 
 
 def minutes_by_rule(notes: Iterable[NotCompared]) -> dict[str, list[NotCompared]]:

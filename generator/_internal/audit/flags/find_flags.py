@@ -12,44 +12,15 @@ from typing import TypeVar
 from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
 from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.audit.flags.corrections.passed_corrections import passed_corrections
-from generator._internal.audit.flags.evidence.bank_statements import OnlyAtBank, OnlyInLedger
-from generator._internal.audit.flags.evidence.invoices import (
-    InvoiceOtherBuyer,
-    InvoiceOtherSeller,
-    InvoiceShort,
-)
-from generator._internal.audit.flags.evidence.overused_invoices import InvoiceOverused
 from generator._internal.audit.flags.flag_ids import with_ids
 from generator._internal.audit.flags.flagged_rows import forget_tables, without_leaks, without_officers
-from generator._internal.audit.flags.income.overpaid import ProjectOverpaid
-from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
 from generator._internal.audit.flags.items_read import items_read
-from generator._internal.audit.flags.lists.areas import CollectiveFieldArea, LargeArea
-from generator._internal.audit.flags.meetings.uncounted_meetings import without_quoted_meetings
-from generator._internal.audit.flags.meetings.undecided import (
-    MeetingNotOnRecord,
-    MeetingOnOtherMatter,
-    NoMeetingNamed,
-)
+from generator._internal.audit.flags.joined_flags import joined_flags
 from generator._internal.audit.flags.missing_inputs import missing_inputs
-from generator._internal.audit.flags.officers.own_interest import OfficerBuilder, OfficerTenant
-from generator._internal.audit.flags.officers.taken_money import OfficerDebtor
-from generator._internal.audit.flags.payee_notes import (
-    with_officer_as_party,
-    with_others_returns,
-    with_payees_compared,
-)
-from generator._internal.audit.flags.payments.near_rebookings import near_rebookings
-from generator._internal.audit.flags.payments.open_advances import OpenAdvance
-from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
-from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
-from generator._internal.audit.flags.payments.round_sums import RoundSum
-from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from generator._internal.audit.flags.ordered_notes import said_of_lacking
 from generator._internal.audit.flags.private_facts import with_private_facts
 from generator._internal.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.audit.flags.registry import RED_FLAGS
-from generator._internal.audit.flags.sequels import with_meetings, with_quoted_meetings, with_refunds
 from generator._internal.audit.flags.spot_check import SpotCheck, spot_check
 from generator._internal.audit.flags.unseen_records import (
     Unseen,
@@ -65,41 +36,9 @@ from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.history.log_cache import has_log
 from generator._internal.messages import _, translate_term
-from generator._internal.model.flag import Flag, FlaggedRow, NotCompared, id_of_subject
-from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.model.flag import Flag, NotCompared, id_of_subject
 
 _Found = TypeVar("_Found")
-_UNDECIDED = (NoMeetingNamed, MeetingNotOnRecord, MeetingOnOtherMatter)
-_PAID_TOO_MUCH = (ProjectOverpaid, InvoiceOverused, ReceiptTwice)
-# Each red flag with those that may put its question too. No rule keeps silent for another's sake.
-_JOINS: tuple[tuple[type[RedFlag], tuple[type[RedFlag], ...]], ...] = (
-    (NoReceipt, _UNDECIDED),
-    (RoundSum, (SplitSpending, *_UNDECIDED)),
-    (PaidTwice, _PAID_TOO_MUCH),
-    (PaidAgain, _PAID_TOO_MUCH),
-    (ReceiptTwice, (InvoiceOverused,)),
-    (InvoiceShort, (InvoiceOverused,)),
-    (OnlyInLedger, (OnlyAtBank,)),
-    (FestivalPayouts, (Hospitality,)),
-    (OpenAdvance, (OfficerDebtor,)),
-    (OfficerBuilder, (OfficerDebtor, FestivalPayouts)),
-    (LargeArea, (CollectiveFieldArea,)),
-    *((kind, kind.yields_to) for kind in CORRECTION_FLAGS),
-)
-_ON_DECISIONS = (*_UNDECIDED, SplitSpending, RoundSum, FestivalPayouts)
-_ON_BILLS = (ReceiptTwice, InvoiceOverused, InvoiceShort, InvoiceOtherBuyer, InvoiceOtherSeller)
-# What is added to a flag once it is joined, each with the red flags that get it.
-_ADDITIONS: tuple[tuple[Callable[[Flag, Books], Flag], tuple[type[RedFlag], ...]], ...] = (
-    (
-        with_refunds,
-        (*_ON_DECISIONS, Hospitality, NoReceipt, PaidTwice, PaidAgain, OfficerBuilder, *_ON_BILLS),
-    ),
-    (with_payees_compared, (PaidTwice, PaidAgain, MeetingOnOtherMatter, OpenAdvance)),
-    (with_others_returns, (OpenAdvance, OfficerDebtor)),
-    (with_officer_as_party, (OfficerDebtor, OfficerBuilder, OfficerTenant, FestivalPayouts)),
-    (with_meetings, (*_ON_DECISIONS, OpenAdvance, OfficerDebtor)),
-)
-_SENTENCE = lazy_regex(r"(?:「[^」]*」|[^。])+?(?:。|\. |$)")
 # What the items that red flags need are called, for a county that has no schema for one.
 _TITLES = {
     "cadre_pay": "干部报酬与误工补贴",
@@ -126,7 +65,7 @@ class VillageFlags:
     ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
     red flags that broke. ``standing`` says by a flag's id what the records still show if it is gone.
     ``spot_check`` names the payments that no flag asks about and no table accounts for. ``unfit`` names the
-    files of parties with lines that fit no row, as sentences.
+    files of parties with lines that fit no row, as sentences. ``gaps`` are the links that were not found.
     """
 
     flags: tuple[Flag, ...] = ()
@@ -138,6 +77,7 @@ class VillageFlags:
     spot_check: SpotCheck = field(default_factory=SpotCheck)
     unfit: tuple[str, ...] = ()
     has_history: bool = False
+    gaps: tuple[Flag, ...] = ()
 
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
@@ -174,37 +114,38 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
         if only_facts or not all(_applies(item, books) for item in red_flag.needs):
             continue
         if missing := next((item for item in red_flag.needs if not books.resources(item)), ""):
-            found.append(NotCompared(name, slug, _why_missing(missing, books)))
+            found.append(_why_missing(name, missing, books))
         elif lacks_lists:
             found.append(NotCompared(name, slug, _("这里没有不公开的目录，涉及个人的不比对")))
         else:
-            found += _attempt(name, partial(red_flag.examine, books), failures)
+            found += _attempt(name, partial(red_flag.find, books), failures)
             for subject, said in _attempt(name, partial(red_flag.standing, books), failures):
                 standing.setdefault(id_of_subject(name, slug, subject), said)
             items = (*red_flag.needs, *red_flag.also_reads)
             unseen_items = (one for one in items_read(red_flag) if one in held_back) if held_back else ()
-            found += (NotCompared(name, slug, _why_missing(one, books)) for one in unseen_items)
-            found += (NotCompared(name, slug, overdue[one]) for one in items if one in overdue)
-            found += (NotCompared(name, slug, reason) for reason in missing_inputs(red_flag, books))
+            found += (_why_missing(name, one, books) for one in unseen_items)
+            found += (_lacking(name, books, overdue[one]) for one in items if one in overdue)
+            found += (_lacking(name, books, records) for records in missing_inputs(name, books))
             if LEDGER in items:
                 found += (NotCompared(name, slug, reason) for reason in books.once(unused_parties))
         if len(failures) > broken:
             found.append(NotCompared(name, slug, _("程序出错，这一条没有比对")))
     if not only_facts:
-        found += _attempt(PaidTwice.name, partial(_unsure_reversals, books), failures)
         found += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
-    found = [
-        _completed(one, red_flags[one.name], books) if isinstance(one, Flag) else one
-        for one in _joined(found)
+    raised = joined_flags([one for one in found if isinstance(one, Flag)])
+    flags = [_completed(one, red_flags[one.name], books) for one in raised]
+    notes = [
+        one._replace(gap=_completed(one.gap, red_flags[one.name], books)) if one.gap else one
+        for one in found
+        if isinstance(one, NotCompared)
     ]
     left_out, unfit = tuple(_left_out(books)), tuple(unfit_parties(books))
-    flags = [one for one in found if isinstance(one, Flag)]
     is_checked = with_spot_check and not only_facts
     rest = _attempt("spot-check", lambda: [spot_check(books, flags)], failures) if is_checked else ()
     forget_tables()
     books.forget()
     return replace(
-        _finished(found, failures),
+        _finished([*flags, *notes], failures),
         facts={name: stated for name, stated in facts.items() if stated},
         left_out=left_out,
         unfit=unfit,
@@ -227,23 +168,6 @@ def missing_log(slug: str, found: VillageFlags, config: CountyConfig) -> list[No
         "张贴日期改过的、名单的承诺去掉的，也看不出"
     )
     return [NotCompared(kind.name, slug, reason) for kind in CORRECTION_FLAGS]
-
-
-def _unsure_reversals(books: Books) -> Iterator[NotCompared]:
-    """Yield notes on reversals that fit no entry or several, and on rebookings; one rule says it for all."""
-    reason = _("有的冲销或退款看不出冲的是哪一笔，没有减去，或者只是暂从最像的一笔里减去，不能肯定。")
-    for is_income, kind in ((True, IncomeNotBooked), (False, PaidTwice)):
-        own = (one for one in books.netting.unsure if (one.is_income == (one.amount < 0)) == is_income)
-        yield from kind().unproved(books, reason, [(one.row, abs(one.amount)) for one in own])
-    reason = _("有的账冲销后换了摘要，又记了同样多的钱，当作了同一笔的重记；哪个摘要对，要看票据。")
-    rows = [
-        (row, amount if row is one.first else None)
-        for one, amount in books.netting.reworded
-        for row in (one.first, *one.again)
-    ]
-    yield from PaidTwice().unproved(books, reason, rows)
-    reason = _("有的支出冲销前后几天，另有一笔摘要不同、金额相近的，可能是它的重记；哪个摘要对，要看票据。")
-    yield from PaidTwice().unproved(books, reason, list(near_rebookings(books)))
 
 
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:
@@ -275,10 +199,6 @@ def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
 
 
 def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
-    for add, kinds in _ADDITIONS:
-        if any(kind.name in (flag.name, *flag.joined) for kind in kinds):
-            flag = add(flag, books)
-    flag = with_quoted_meetings(flag, books)
     return without_officers(with_private_facts(with_unseen(flag, red_flag, books), red_flag, books), books)
 
 
@@ -292,64 +212,23 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
         return ()
 
 
-def _joined(found: Sequence[Flag | NotCompared]) -> list[Flag | NotCompared]:
-    """Return ``found`` with one flag where it covers another, whose figures and question it takes on."""
-    kept, by_name = dict(enumerate(found)), dict[str, dict[int, Flag]]()
-    for at, one in enumerate(found):
-        if isinstance(one, Flag):
-            by_name.setdefault(one.name, {})[at] = one
-    for lesser, greater in _JOINS:
-        if not (own := by_name.get(lesser.name)):
-            continue
-        asked: dict[FlaggedRow, list[tuple[str, int]]] = {}
-        for kind in greater:
-            for at, flag in by_name.get(kind.name, {}).items():
-                for row in flag.rows:
-                    asked.setdefault(row, []).append((kind.name, at))
-        # Several corrections may touch the same rows; the marks of one state the same figures.
-        is_mark = lesser in CORRECTION_FLAGS
-        for at, flag in list(own.items()):
-            is_mirror = lesser is OnlyInLedger and not flag.is_likely
-            for name, main in asked.get(flag.rows[0], ()):
-                one = by_name[name][main]
-                if one.covers(flag) and (not is_mark or one.subject == flag.subject):
-                    kept[main] = by_name[name][main] = replace(
-                        one,
-                        message=one.message.replace(_(lesser.question), "")
-                        + ("" if is_mark or is_mirror else _added(flag, one))
-                        + _(lesser.question),
-                        joined=(*one.joined, flag.name, *flag.joined),
-                    )
-                    del kept[at], own[at]
-                    break
-    return list(kept.values())
-
-
-def _added(flag: Flag, main: Flag) -> str:
-    """Return what ``flag`` adds to the message of ``main``; on only some of the money, it says on which."""
-    if flag.amount == main.amount and flag.name not in main.joined:
-        return _unsaid(flag.message, main.message)
-    said = _("另就「{table}」第 {line} 行的事：").format(table=flag.rows[0].title, line=flag.rows[0].line)
-    return said + without_quoted_meetings(flag.message, main.message)
-
-
-def _unsaid(message: str, said: str) -> str:
-    """Return ``message`` less the sentences that are ``said`` already; words in quotes stay whole."""
-    known, message = set(_SENTENCE.findall(said)), without_quoted_meetings(message, said)
-    return _SENTENCE.sub(lambda sentence: "" if sentence[0] in known else sentence[0], message)
-
-
 def _finished(found: Sequence[Flag | NotCompared], failures: Sequence[str]) -> VillageFlags:
     """Return each flag once, with an id of its own and a message without personal data."""
     once = dict.fromkeys(one for one in found if isinstance(one, Flag))
-    flags = [replace(flag, message=without_leaks(flag.message)) for flag in with_ids(once, {})]
     notes = dict.fromkeys(one for one in found if isinstance(one, NotCompared))
+    gaps = (replace(note.gap, is_gap=True) for note in notes if note.gap)
+    flags = sorted(map(_masked, with_ids((*once, *gaps), {})), key=by_money)
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
     return VillageFlags(
-        tuple(sorted(flags, key=by_money)),
-        tuple(note._replace(reason=masked[note.reason]) for note in notes),
+        tuple(flag for flag in flags if not flag.is_gap),
+        tuple(note._replace(reason=masked[note.reason]) for note in notes if not note.gap),
         failures=tuple(failures),
+        gaps=tuple(flag for flag in flags if flag.is_gap),
     )
+
+
+def _masked(flag: Flag) -> Flag:
+    return replace(flag, message=without_leaks(flag.message), details=tuple(map(without_leaks, flag.details)))
 
 
 def _applies(item: str, books: Books) -> bool:
@@ -358,16 +237,22 @@ def _applies(item: str, books: Books) -> bool:
     return not versions or books.village.kind in versions[-1].applies_to
 
 
-def _why_missing(item: str, books: Books) -> str:
+def _lacking(rule: str, books: Books, records: str) -> NotCompared:
+    return NotCompared(rule, books.village.slug, said_of_lacking(records), lacks=records)
+
+
+def _why_missing(rule: str, item: str, books: Books) -> NotCompared:
     versions = books.config.catalogue.versions.get(item)
     title = translate_term(versions[-1].title if versions else _TITLES.get(item, item))
     if books.resources(item):
-        return _("「{item}」有一部分有错，暂不公开，那一部分没有比对").format(item=title)
-    if any(resource.is_held_back for resource in books.unusable(item)):
-        return _("「{item}」有错，暂不公开，没有比对").format(item=title)
-    if books.unusable(item):
-        return _("「{item}」的名单已删除或不在这台机器上，没有比对").format(item=title)
-    return _("没有「{item}」，没有比对").format(item=title)
+        reason = _("「{item}」有一部分有错，暂不公开，那一部分没有比对")
+    elif any(resource.is_held_back for resource in books.unusable(item)):
+        reason = _("「{item}」有错，暂不公开，没有比对")
+    elif books.unusable(item):
+        reason = _("「{item}」的名单已删除或不在这台机器上，没有比对")
+    else:
+        return _lacking(rule, books, title)
+    return NotCompared(rule, books.village.slug, reason.format(item=title))
 
 
 def _left_out(books: Books) -> Iterator[str]:

@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
 from generator._internal.model.flag import NotCompared
 
 
-def ordered_notes(notes: Iterable[NotCompared]) -> dict[str, list[str]]:
-    """Return each sentence with the names of its red flags, most money first; none that quotes minutes."""
+def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
+    """Return each sentence with the names of its red flags, most money first; all that lacks is one."""
     found: dict[str, dict[str, None]] = {}
-    for note in sorted(notes, key=lambda one: (-(one.amount or 0), not one.names_rows)):
-        if not note.quotes_minutes:
-            form = _("涉及 {amount} 元：{reason}") if note.amount else "{reason}"
-            sentence = form.format(amount=note.amount and money(note.amount), reason=note.reason)
-            found.setdefault(sentence, {})[note.name] = None
+    for note in sorted((one for one in notes if not one.lacks), key=lambda one: -(one.amount or 0)):
+        form = _("涉及 {amount} 元：{reason}") if note.amount else "{reason}"
+        sentence = form.format(amount=note.amount and money(note.amount), reason=note.reason)
+        found.setdefault(sentence, {})[note.name] = None
+    if lacking := dict.fromkeys(one.lacks for one in notes if one.lacks):
+        found[said_of_lacking(_("、").join(lacking))] = {}
     return {sentence: list(names) for sentence, names in found.items()}
+
+
+def said_of_lacking(records: str) -> str:
+    """Return the sentence that ``records`` are not there."""
+    return _("没有{records}，没有比对").format(records=records)

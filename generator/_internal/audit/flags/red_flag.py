@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -14,16 +13,14 @@ from typing import ClassVar, Generic, Self, TypeVar
 from generator._internal.audit.flags.flagged_rows import (
     flagged_row,
     lasting_name,
-    quoted,
     variant_of,
     without_names_of,
 )
-from generator._internal.checks.books.readings import LaterMeeting, Reading, last_change, take_readings
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _
 from generator._internal.model.flag import Flag, NotCompared, in_file_order
 
 # In 元, where the county sets no ``large_expense``.
@@ -85,55 +82,12 @@ class RedFlag(ABC):
         return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
 
     def examine(self, books: Books) -> list[Flag | NotCompared]:
-        """Return what ``find`` yields, with the minutes that it read sums in, and notes on rows let off."""
-        try:
-            found = list(self.find(books))
-        finally:
-            readings = take_readings(books)
-        if not readings:
-            return found
-        flagged = {(r.item, r.stem, r.line) for one in found if isinstance(one, Flag) for r in one.rows}
-        passed = (one for one in readings if _place(one.row) not in flagged)
-        read: dict[tuple[str, str, int], list[Reading]] = {}
-        for reading in readings:
-            read.setdefault(_place(reading.row), []).append(reading)
-        found = [_with_words(books, one, read) if isinstance(one, Flag) else one for one in found]
-        return [*found, *self.on_minutes(books, passed)]
+        """Return what ``find`` yields."""
+        return list(self.find(books))
 
-    def on_minutes(self, books: Books, readings: Iterable[Reading]) -> Iterator[NotCompared]:
-        """Yield a note for each meeting and sum, with its words and the rows that it let off."""
-        meetings: dict[object, dict[object, Reading]] = {}
-        merged: dict[object, Reading] = {}
-        for one in readings:
-            before = merged.get(key := (one.meeting, _place(one.row)), one)
-            merged[key] = one._replace(
-                sums=tuple(sorted({*before.sums, *one.sums})), later=before.later + one.later
-            )
-        for one in merged.values():
-            meetings.setdefault((one.meeting, one.sums, one.stating), {})[_place(one.row)] = one
-        for own in (list(by_row.values()) for by_row in meetings.values()):
-            first, totals, places = own[0], dict[str, Decimal](), []
-            for row, amount, *_rest in own:
-                # A project's row and its payments are the same money.
-                item = row.resource.item.name
-                totals[item] = totals.get(item, 0) + (amount or Decimal(0))
-                places.append(title_with_amount(row, amount))
-            reason = _("{rows}：{day} 的「{table}」像是提到了这件事，请读原话：「{words}」").format(
-                rows=_("、").join(places),
-                day=first.day,
-                table=translate_term(first.meeting.resource.item.title),
-                words=quoted(books, first.text, [first.meeting, *(one.row for one in own)]),
-            )
-            read = _("程序从中读到的钱数：{sums} 元。") if first.sums else _("程序没有从中读到可比的钱数。")
-            reason += read.format(sums=_("、").join(map(money, first.sums)))
-            reason += said_of_inferred([one.row for one in own if one.is_inferred])
-            reason += "".join(dict.fromkeys(one.aside for one in own))
-            for later in _later_than(own):
-                reason += _("后来 {day} 的会议像是又提到了这件事或这次会议：「{words}」").format(
-                    day=later.day, words=quoted(books, later.text, [later.meeting, *(one.row for one in own)])
-                )
-                reason += _said_of_vote(later)
-            yield NotCompared(self.name, books.village.slug, reason, max(totals.values()) or None, True)
+    def on_minutes(self, books: Books, readings: object) -> Iterator[NotCompared]:
+        """Yield nothing: minutes no longer let a row off."""
+        return iter(())
 
     @abstractmethod
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -169,9 +123,10 @@ class RedFlag(ABC):
             day = day or (None if column in _DUE_DAYS else first.day(column))
             stated = (row.day(name) for row in rows for name in row.table.values if name not in _DUE_DAYS)
             is_dated = day is not None and day in stated
-        if any(row.reversals or row.rebookings for row in rows):
-            rows, message = _with_reversals(rows), message + _said_of_reversals(rows)
-            is_likely = is_likely or any(one.rival for row in rows for one in row.reversals)
+        reversals = [one for row in rows for one in row.reversals]
+        if reversals:
+            rows = list({row.place: row for row in (*rows, *(one.row for one in reversals))}.values())
+        taken = sum((one.amount for one in reversals), Decimal(0))
         return Flag(
             self.name,
             first.resource.village.slug,
@@ -183,6 +138,7 @@ class RedFlag(ABC):
             is_likely,
             is_dated=is_dated,
             variant=variant_of(naming),
+            details=(_("已减去冲销或退回的 {amount} 元。").format(amount=money(taken)),) if taken else (),
         )
 
     def gap(
@@ -208,10 +164,6 @@ class RedFlag(ABC):
             yield NotCompared(self.name, books.village.slug, reason + where, total or None, names_rows=True)
 
 
-def _place(row: Row) -> tuple[str, str, int]:
-    return row.resource.item.name, row.resource.stem, row.line
-
-
 def said_as_read(sums: Iterable[Decimal]) -> str:
     """Return what a flag says after quoting the words in which ``sums`` were read."""
     read = _("程序从中读到的钱数：{sums} 元。").format(sums=_("、").join(map(money, sums)))
@@ -222,67 +174,6 @@ def said_of_inferred(rows: Sequence[Row]) -> str:
     """Return why ``rows``, if any, are put under a meeting whose words do not lead to them."""
     said = _("{rows}只是写了这次会议，或者和为这件事付的钱摘要相近，不能肯定是同一件事。")
     return said.format(rows=title_of_rows(rows)) if rows else ""
-
-
-def _with_words(books: Books, flag: Flag, read: Mapping[tuple[str, str, int], Sequence[Reading]]) -> Flag:
-    """Return ``flag`` with the minutes that were read for its rows; as only likely if sums were read."""
-    own = [one for row in flag.rows for one in read.get((row.item, row.stem, row.line), ())]
-    message = flag.message
-    for one in {one.meeting: one for one in sorted(own, key=lambda one: bool(one.sums))}.values():
-        words = quoted(books, one.text, [one.meeting, *(other.row for other in own)])
-        if one.sums or words not in message:
-            message += _("{day} 的会议原话：「{words}」").format(day=one.day, words=words)
-            message += said_as_read(one.sums) if one.sums else ""
-    changes = {(one.day, change): None for one in own if (change := last_change(one.later))}
-    for day, change in changes:
-        said = (
-            _("{later} 的会议像是把 {day} 同意的钱数减到了 {amount} 元，所以按这个数算。")
-            if change.left
-            else _("{later} 的会议像是把 {day} 的决议撤销或否决了，所以那次同意没有算。")
-        )
-        message += said.format(later=change.day, day=day, amount=money(change.left or Decimal(0)))
-    for later in _later_than(own):
-        words = quoted(books, later.text, [later.meeting, *(one.row for one in own)])
-        if (said := _("{day} 的会议原话：「{words}」").format(day=later.day, words=words)) not in message:
-            message += said + _said_of_vote(later)
-    is_read = bool(changes) or any(one.sums for one in own)
-    return replace(flag, message=message, is_likely=flag.is_likely or is_read)
-
-
-def _said_of_vote(later: LaterMeeting) -> str:
-    return _("这一次表决没有通过。") if later.is_lost else ""
-
-
-def _later_than(readings: Sequence[Reading]) -> list[LaterMeeting]:
-    """Return each meeting that speaks again of what the ``readings`` approved, once and oldest first."""
-    return sorted(
-        {later.meeting: later for one in readings for later in one.later}.values(), key=lambda one: one.day
-    )
-
-
-def _with_reversals(rows: Sequence[Row]) -> list[Row]:
-    more = (other for row in rows for one in row.reversals for other in (one.rival, one.row) if other)
-    cited = {(id(row.table), row.index): row for row in (*rows, *more)}
-    for other in (other for row in rows for one in row.rebookings for other in one.rows):
-        cited.setdefault((id(other.table), other.index), other)
-    return list(cited.values())
-
-
-def _said_of_reversals(rows: Sequence[Row]) -> str:
-    reversals, said = [one for row in rows for one in row.reversals], ""
-    if taken := [one for one in reversals if one.amount]:
-        said = _("{entries}已由{rows}冲销或退回 {amount} 元，这部分没有算。").format(
-            entries=title_of_rows([row for row in rows if any(one.amount for one in row.reversals)]),
-            rows=title_of_rows([one.row for one in taken]),
-            amount=money(sum((one.amount for one in taken), Decimal(0))),
-        )
-    if doubtful := [one.row for one in reversals if one.rival]:
-        said += _("{rows}看不出冲的是哪一笔，也可能是这里的一笔。").format(rows=title_of_rows(doubtful))
-    for one in dict.fromkeys(one for row in rows for one in row.rebookings):
-        said += _("{first}冲销后，{again}又记了同样多的钱，当作同一笔的重记，按原来的日子算。").format(
-            first=title_of_rows([one.first]), again=title_of_rows(one.again)
-        )
-    return said
 
 
 def _earliest(rows: Sequence[Row]) -> Row:

@@ -3,23 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator._internal.audit.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
-from generator._internal.audit.flags.income.land_projects import land_projects
-from generator._internal.audit.flags.income.linked import linked_entries
-from generator._internal.audit.flags.income.pay import counts_as_pay
-from generator._internal.audit.flags.payments.likeness import total_of
 from generator._internal.audit.flags.red_flag import title_with_amount
+from generator._internal.checks.books.links import links_of, matter_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import subject_of
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
 from generator._internal.model.flag import Flag
 
 _MOST_NAMED = 20
+_PAY = ("干部报酬", "误工补贴")
 # These ask why a row was changed, not what it paid for.
 _ON_CHANGES = {kind.name for kind in CORRECTION_FLAGS}
 
@@ -36,27 +34,21 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     asked = {
         entry for flag in flags if flag.name not in _ON_CHANGES for entry in flagged_entries(flag, books)
     }
-    linked, has_pay_table = books.once(linked_entries), bool(books.resources("cadre_pay"))
-    to_households = {entry for one in books.once(land_projects) for entry in one.paid}
+    links, has_pay_table = links_of(books), bool(books.resources("cadre_pay"))
     rest = [
         entry
         for entry in books.payments
-        if entry not in linked
-        and entry not in to_households
-        and entry not in asked
-        and not (has_pay_table and counts_as_pay(entry))
+        if entry not in asked and not links[entry].things and not (has_pay_table and entry.category in _PAY)
     ]
     if not rest:
         return SpotCheck()
     alike: dict[object, list[LedgerEntry]] = {}
     for entry in sorted(rest, key=lambda entry: -entry.amount):
-        alike.setdefault((entry.amount, subject_of(entry.summary)), []).append(entry)
+        alike.setdefault((entry.amount, matter_of(entry)), []).append(entry)
     largest = list(alike.values())[:_MOST_NAMED]
-    sentence = _(
-        "账上另有 {count} 笔支出，共 {amount} 元，没有列为疑点（更正的疑点、和别的村比出来的不算），"
-        "也没有对到工程、分红、借款、报酬等表里的钱。"
-        "规则只认得一部分说法，其中的借款、补贴或重复付款可能没有认出来，要抽查票据。金额最大的："
-    ).format(count=len(rest), amount=money(total_of(rest)))
+    sentence = _("另有 {count} 笔支出（共 {amount} 元）没有别的表可核对，可以抽查票据。金额最大的：").format(
+        count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0)))
+    )
     return SpotCheck(sentence, tuple(_described(own, books) for own in largest))
 
 

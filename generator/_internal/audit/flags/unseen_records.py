@@ -24,7 +24,7 @@ def months_named(months: Iterable[Period]) -> str:
 
 
 def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]:
-    """Return a sentence for each item that ``red_flags`` read, and of which a period is due and missing."""
+    """Return title and periods of each item that ``red_flags`` read, and that is due and missing."""
     items = {item for one in red_flags for item in (*one.needs, *one.also_reads)}
     periods: dict[str, list[Period]] = {}
     titles = {}
@@ -33,7 +33,7 @@ def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]
         if item.name != LEDGER or period not in books.gaps:
             periods.setdefault(item.name, []).append(period)
             titles[item.name] = item.title
-    text = _("缺 {periods} 的「{item}」，没有比对")
+    text = _("{item}（{periods}）")
     return {
         name: text.format(periods=months_named(own), item=translate_term(titles[name]))
         for name, own in periods.items()
