@@ -19,3 +19,28 @@ def said(red_flag, books):
     return [
         f"{'flag' if isinstance(one, Flag) else 'note'} {one.amount:.0f}" for one in red_flag.examine(books)
     ]
+
+
+def paid(*rows, start="2026-01", end="2026-06"):
+    """Return ledgers. A row is 月-日,摘要,类别,amount (+ for income), then as in ``ledger``."""
+    entries = []
+    for row in rows:
+        day, summary, category, amount, *more = row.split(",")
+        sides = f"{amount[1:]}," if amount[0] == "+" else f",{amount}"
+        entries.append(",".join((f"2026-{day}", summary, category, sides, *more)))
+    return ledger(*entries, start=start, end=end)
+
+
+def receipt(digit, caption="发票"):
+    """Return the cell that names one receipt."""
+    return f"{caption} sha256:{digit * 64}"
+
+
+def cash(until):
+    """Return a March with 12,100 元 in cash from the 3rd to the day ``until``."""
+    return {
+        "finance/2026-03.csv": "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
+        "001,2026-03-01,,期初,村集体,现金,期初,,,100,\n"
+        "002,2026-03-03,,收承包费,村集体,现金,发包收入,12000,,12100,\n"
+        f"003,2026-03-{until:02},,发敬老金,村集体,现金,福利慰问,,12000,100,\n"
+    }
