@@ -11,6 +11,8 @@ from typing import NamedTuple, TypeVar
 
 _Row = TypeVar("_Row")
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
+# Begins a flag's digest; none that an earlier release wrote has this letter.
+EDITION = "v"
 
 
 class FlaggedRow(NamedTuple):
@@ -34,6 +36,12 @@ class FlaggedRow(NamedTuple):
     receipts: tuple[str, ...] = ()
     unsealed: str = ""
     beside: str = ""
+    lead_column: str = "摘要"
+
+    @property
+    def lead(self) -> str:
+        """Return what the row is about, if that may be shown."""
+        return dict(self.cells).get(self.lead_column, "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,12 +107,13 @@ class Flag:
 
         A guessed name can be tried against it, so it stays with the auditors and the private content folder.
         """
-        return self._digest(None)
+        return EDITION + self._digest(None)[1:]
 
     @property
     def digests(self) -> list[str]:
-        """Return its digest, and those that the same rows had before the newer of their lists were sealed."""
-        return [self.digest, *map(self._digest, sorted({row.stem for row in self.rows if row.unsealed}))]
+        """Return each digest of the same rows: also before a list was sealed, and in earlier releases."""
+        stems = (None, *sorted({row.stem for row in self.rows if row.unsealed}))
+        return [form for one in map(self._digest, stems) for form in (EDITION + one[1:], one)]
 
     def _digest(self, unsealed_from: str | None) -> str:
         amount = "" if self.amount is None or self.is_estimate else f"{self.amount:.2f}"
@@ -143,27 +152,17 @@ def without_covered(flags: Iterable[Flag]) -> Iterator[Flag]:
 class NotCompared(NamedTuple):
     """Why the red flag ``name`` could not look at some or all records of a ``village``, as a sentence.
 
-    ``amount`` is the money of the particular rows that it is about, if any. One that ``quotes_minutes`` is
-    about rows that raise no flag only because of a meeting's words. One that ``names_rows`` stands before
-    those on whole tables. A ``gap`` is a link that was not found, as the flag that an auditor may make of it.
+    ``amount`` is the money of the particular rows that it is about, if any.
+    A ``gap`` is a link that was not found, as the flag that an auditor may make of it.
+    ``lacks`` names records that the village does not have.
     """
 
     name: str
     village: str
     reason: str
     amount: Decimal | None = None
-    quotes_minutes: bool = False
-    names_rows: bool = False
     gap: Flag | None = None
     lacks: str = ""
-
-
-def minutes_by_rule(notes: Iterable[NotCompared]) -> dict[str, list[NotCompared]]:
-    """Return the notes that quote minutes by the name of their red flag, most money first."""
-    found: dict[str, list[NotCompared]] = {}
-    for note in sorted((one for one in notes if one.quotes_minutes), key=lambda one: -(one.amount or 0)):
-        found.setdefault(note.name, []).append(note)
-    return found
 
 
 def short_digest(*texts: str) -> str:

@@ -26,8 +26,8 @@ COUNTY = "_county"
 TOWNSHIP = "_township"
 # What a village's clerk answered while importing; it is in the private content folder and is no record.
 ANSWERS = "answers.yaml"
-# What was asked and answered about a village's flags; it lies beside that file.
-FLAG_LOG = "flags.csv"
+# What was asked and answered about a village's flags, and the files of the answers; they lie beside it.
+FLAG_LOG, FLAG_FILES = "flags.csv", "_flags"
 # The folder beside them that holds what was read from invoices.
 INVOICES = "_invoices"
 RESERVED_SLUGS = frozenset(
@@ -215,6 +215,8 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
         if not base.is_dir():
             continue
         for entry in _entries(base, config, findings, folders):
+            if entry.name == FLAG_FILES and is_private:
+                continue
             if entry.name == INVOICES and is_private and entry.is_dir(follow_symlinks=False):
                 invoices = tuple(
                     SourceFile(file.path, config.display_path(Path(file.path)), "", file.name, True)

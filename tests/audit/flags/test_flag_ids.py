@@ -119,10 +119,10 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
 def test_a_red_flag_that_cannot_run_says_why_and_stops_no_other(tmp_path: Path):
     found = village_flags(march(tmp_path, PIPES))
 
-    assert {note.name: note.reason for note in found.not_compared if note.reason[0] != "缺"} == {
+    assert {note.name: note.reason for note in found.not_compared if "财务收支" not in note.lacks} == {
         "broken": "程序出错，这一条没有比对",
         "of-persons": "这里没有不公开的目录，涉及个人的不比对",
-        "of-contracts": "没有「承包租赁合同」，没有比对",
+        "of-contracts": "没有承包租赁合同，没有比对",
     }
     assert len(found.flags) == 2
     assert "KeyError" in found.failures[0] and "买水管" not in found.failures[0]

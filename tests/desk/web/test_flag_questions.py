@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
+from io import BytesIO
 from pathlib import Path
 
 import pytest
@@ -23,6 +25,7 @@ from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import NOW, Clerk, Page, git
 from tests.support.desk.publishing import new_publishing
 from tests.support.flags.paid_twice import LEDGER, LOG, pay_twice, planted_flag
+from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF
 
 
@@ -68,6 +71,24 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     assert not is_for_village(Question(shared, village, FlagStatus(FlagState.ASKED, AS_OF)))
     logs = (parse_flag_log(with_step(b"", Step.on(one, StepKind.ASK, AS_OF, ""))) for one in (flag, shared))
     assert [log.steps[flag.id][0].names_others for log in logs] == [False, True]
+
+
+def test_an_answer_s_file_passes_the_privacy_guard_and_is_for_the_village_and_its_auditors(
+    desk: Desk, county: Path
+):
+    flag = planted_flag(pay_twice(county))
+    own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
+    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
+    send(township, asked, step="ASK")
+
+    refused = send(clerk, own, text="见附件", files=(BytesIO(paper("Tel 13812345678")), "台班单.pdf"))
+    assert (refused.status, "13812345678" in refused.html, list(county.rglob("_flags"))) == (422, False, [])
+    assert send(clerk, own, text="见附件", files=(BytesIO(photograph()), "台班单.jpg")).status == 302
+
+    (hers,) = re.findall(r"/questions/qingshi/files/\w+", clerk.get(own).html)
+    (theirs,) = re.findall(r"/flags/files/qingshi/\w+", township.get("/flags").html)
+    assert [clerk.get(hers).status, township.get(theirs).status, clerk.get(theirs).status] == [200, 200, 403]
+    assert list(county.rglob("_flags")) == [(county / LOG).with_name("_flags")]
 
 
 def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go(clerk: Clerk, county: Path):
@@ -146,7 +167,12 @@ def test_steps_from_the_desk_and_by_hand_both_reach_the_lists_repository():
     head = publishing.server.git("rev-parse", "main")
     publishing.push_by_hand(name, with_step(b"", Step("a", StepKind.ASK, AS_OF)), is_list=True)
 
-    publishing.office.add_flag_step(publishing.lists.root / name, Step("b", StepKind.ASK, AS_OF), NOW)
+    publishing.office.add_flag_step(
+        publishing.lists.root / name,
+        Step("b", StepKind.ASK, AS_OF, files=("ab" * 32,)),
+        NOW,
+        {"ab/one.jpg": photograph()},
+    )
 
     assert (publishing.settle(), publishing.is_in_step()) == ("", True)
     assert list(parse_flag_log(publishing.server_lists.git("show", f"main:{name}").encode()).steps) == [

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 
-from generator._internal.audit.flags.flag_log import FlagState
+from generator._internal.audit.flags.flag_log import FlagState, file_store
 from generator._internal.audit.site.audit_site import worklist_site
 from generator._internal.audit.site.question_views import MOST_ROWS
 from generator._internal.audit.site.worklist import ExaminedVillage, Question, gather_worklist
@@ -84,7 +84,7 @@ class WorklistGroups:
 
         township = scope.township
         gone = [pages.gone_in(replace(scope, state=state)) for state in ("", FlagState.CLOSED)]
-        around = (shared, pages.visits(township), pages.village_counts[township], gone)
+        around = (shared, pages.visits(township), pages.village_counts[township], gone, pages.gaps_in(scope))
         return self._group(repr(scope), (around, self._keys_of(pages.within(scope))), make)
 
     def _village(self, village: Village) -> PageGroup:
@@ -92,6 +92,9 @@ class WorklistGroups:
         questions = self._pages.by_village.get(slug, ())
         rows = [row for question in questions for row in question.flag.rows[:MOST_ROWS]]
         receipts = {sha256: receipt_stat(worklist.store, sha256) for row in rows for sha256 in row.receipts}
+        store, examined = file_store(village, worklist.private), worklist.examined.get(slug)
+        steps = (step for own in examined.log.steps.values() for step in own) if examined else ()
+        files = {sha256: receipt_stat(store, sha256) for step in steps for sha256 in step.files}
 
         def make() -> Iterator[LazyFile]:
             yield self._lazy(self._to.village(slug), partial(self._pages.village, village))
@@ -99,11 +102,14 @@ class WorklistGroups:
             for stored in (look_up(worklist.store, sha256) for sha256 in receipts):
                 if stored.is_sound:
                     yield self._to.receipt(slug, stored), partial(self._receipt, stored)
+            for stored in (look_up(store, sha256) for sha256 in files):
+                if store and stored.is_sound:
+                    yield self._to.answer_file(slug, stored), partial(bytes, store.get(stored.name) or b"")
 
         own = self._digests.get(slug), worklist.not_compared.get(slug), worklist.gone.get(slug), village.name
         names = sorted({worklist.names.get(row.village, "") for row in rows})
         asked = (worklist.as_of, self._keys_of(questions), receipts, names) if questions else ()
-        return self._group(f"village {slug}", (own, asked), make)
+        return self._group(f"village {slug}", (own, asked, files, worklist.gaps.get(slug)), make)
 
     def _receipt(self, stored: Stored) -> bytes:
         return receipt_file(self._config, "", stored).content

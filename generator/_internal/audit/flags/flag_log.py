@@ -11,6 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from generator._internal.audit.flags.change_days import ChangeDays
 from generator._internal.audit.flags.flag_ids import with_ids
 from generator._internal.audit.flags.flagged_rows import without_leaks
 from generator._internal.config.county_config import CountyConfig
@@ -20,13 +21,16 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.messages import N_, _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import EDITION, Flag
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
-from generator._internal.records.find_files import FLAG_LOG
+from generator._internal.records.find_files import FLAG_FILES, FLAG_LOG
+from generator._internal.records.receipt_store import ReceiptFolder
 from generator._internal.system.lazy_regex import lazy_regex
 
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
+# A step's files follow its text, as receipts follow their captions: a new column would not merge by line.
+_FILE = lazy_regex(" sha256:([0-9a-f]{64})")
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
@@ -87,6 +91,7 @@ class Step:
     ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
     ``turn`` is its place among the flag's steps. ``rule`` names the red flag, which an id does not tell.
     ``names_others`` is whether it had rows of another village then; None if the line does not say.
+    ``files`` are the SHA-256 of those that came with it.
     """
 
     id: str
@@ -100,11 +105,12 @@ class Step:
     turn: int = 0
     rule: str = ""
     names_others: bool | None = None
+    files: tuple[str, ...] = ()
 
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
         """Return a step about ``flag`` as it is now."""
-        step = cls(flag.id, kind, day, by, text, flag.digest, flag.message)
+        step = cls(flag.id, kind, day, by, text, flag.digest, flag.text)
         return replace(step, rule=flag.name, names_others=flag.names_others)
 
     @classmethod
@@ -174,7 +180,7 @@ class GoneFlag(NamedTuple):
         last = self.steps[-1]
         if last.kind is StepKind.CLOSE:
             digest = next((step.digest for step in reversed(self.steps) if step.digest), "")
-            return FlagState.OPEN if self.standing and digest not in ("", _GONE) else FlagState.CLOSED
+            return FlagState.OPEN if self.standing and digest.startswith(EDITION) else FlagState.CLOSED
         return FlagState.ANSWERED if last.kind is StepKind.ANSWER else FlagState.ASKED
 
     @property
@@ -237,7 +243,7 @@ class GoneFlag(NamedTuple):
         if self.is_closed:
             said = _("疑点 {id} 已了结，现在也不再出现；答复和经过仍然保留").format(id=self.id)
             since = _("。了结的时候它还在，此后记录的变动不在那次了结以内")
-            return said if self.steps[-1].digest in ("", _GONE) else said + since
+            return said if not self.steps[-1].digest.startswith(EDITION) else said + since
         return _(
             "疑点 {id} 现在不再出现，还没有了结："
             "可能是那几行或所附的收款人改了、删了，后来有了退款、补记的账、会议或更新的表{mistyped}。"
@@ -259,6 +265,25 @@ class FlagLog:
     problems: tuple[str, ...] = ()
     is_known: bool = True
     today: date = date.max
+    changes: ChangeDays = field(default_factory=ChangeDays)
+
+    def sort_out(self, found: Sequence[Flag]) -> tuple[list[Flag], list[Flag]]:
+        """Return a village's flags, with the gaps that an auditor took up, and its other gaps."""
+        flags, gaps = list[Flag](), list[Flag]()
+        for one in self.named(found):
+            is_gap = one.is_gap and self.status(one).state in (FlagState.OPEN, FlagState.UNKNOWN)
+            (gaps if is_gap else flags).append(one)
+        return flags, gaps
+
+    def _digests(self, flag: Flag) -> list[str]:
+        """Return the digests that stand for ``flag`` as it is now."""
+        own = flag.digests
+        former = (one for one in self.steps[flag.id] if one.digest not in ("", _GONE, *own))
+        return own + [
+            one.digest
+            for one in former
+            if not one.digest.startswith(EDITION) and self.changes.is_unchanged(flag, one.day)
+        ]
 
     def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
         """Return all of the village's ``flags``, those with steps under the id that these name."""
@@ -276,7 +301,7 @@ class FlagLog:
         """
         if flag.id not in self.steps:
             return FlagStatus(FlagState.OPEN if self.is_known else FlagState.UNKNOWN)
-        state, asked_on, note, digest, digests = FlagState.OPEN, None, "", "", flag.digests
+        state, asked_on, note, digest, digests = FlagState.OPEN, None, "", "", self._digests(flag)
         steps: list[Step] = []
         old: list[Step] = []
         for step in self.steps[flag.id]:
@@ -298,7 +323,7 @@ class FlagLog:
                     "{file} 第 {line} 行没有写校验值，不知道说的是不是现在这几行，所以不能了结；"
                     "是的话请填上 {digest}"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
-        grown = _since_asked(flag, steps) if asked_on and state is not FlagState.CLOSED else ""
+        grown = _since_asked(flag, steps, digests) if asked_on and state is not FlagState.CLOSED else ""
         note = "。".join(filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
 
@@ -343,20 +368,16 @@ def _why_open_again(flag: Flag, reply: Step) -> str:
             "它和答复、了结时不一样，可能只是因为有的表现在看不到。"
             "请先补齐那些表：那时各行没有变的话，以前的答复和了结仍然算数"
         )
-    minutes = [row for row in flag.rows if row.item == "meeting"]
-    for added in (minutes, *([row] for row in minutes)):
-        if reply.digest in replace(flag, rows=tuple(row for row in flag.rows if row not in added)).digests:
-            return _("这一条后来多了会议记录，请读原话；以前的答复和了结不再算数")
     return _("有关的行后来改过、多了，或者所附的收款人、经办人、发票改了、删了，以前的答复和了结不再算数")
 
 
-def _since_asked(flag: Flag, steps: Sequence[Step]) -> str:
+def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> str:
     """Return the sentence that ``flag`` is no longer what the last question was about, if so."""
     asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
-    if asked is None or asked.digest in flag.digests:
+    if asked is None or asked.digest in digests:
         return ""
     said = _("{day} 问过以后，有关的行或金额多了或者变了，那一次没有问到").format(day=asked.day)
-    if asked.matter in ("", flag.message):
+    if asked.matter in ("", flag.text):
         return said
     return _("{said}。问的时候是：「{matter}」").format(said=said, matter=asked.matter)
 
@@ -365,6 +386,11 @@ def log_path(village: Village, config: CountyConfig) -> Path | None:
     """Return where a village's steps are kept; None without the private content folder."""
     private = config.settings.private_content
     return None if private is None else private / village.folder / FLAG_LOG
+
+
+def file_store(village: Village, private: Path | None) -> ReceiptFolder | None:
+    """Return where the files of a village's answers are kept, below the ``private`` content folder."""
+    return None if private is None else ReceiptFolder(private / village.folder / FLAG_FILES)
 
 
 def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLog:
@@ -376,7 +402,8 @@ def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLo
         content, file = path.read_bytes(), config.display_path(path)
         if not content.removeprefix(BOM_UTF8).strip():
             return FlagLog(problems=(_("{file} 是空的；以前有问答的话，请从备份里找回").format(file=file),))
-        return parse_flag_log(content, file, today)
+        changes = ChangeDays((config.settings.content / village.folder, path.parent))
+        return replace(parse_flag_log(content, file, today), changes=changes)
     except OSError:
         problem = _("{file} 没有读进来，没有比对").format(file=config.display_path(path))
         return FlagLog(problems=(problem,), is_known=False)
@@ -421,7 +448,8 @@ def with_step(content: bytes, step: Step) -> bytes:
         raise FlagLogError(_("里面像是有身份证号、卡号、电话一类的个人信息，请去掉再写"))
     rows, head = _rows(content, FLAG_LOG)
     rows[head] += [name for name in COLUMNS if name not in rows[head]]
-    texts = (step.id, step.kind.value, step.day.isoformat(), step.by, step.text, step.digest, step.matter)
+    text = " sha256:".join((step.text, *step.files))
+    texts = (step.id, step.kind.value, step.day.isoformat(), step.by, text, step.digest, step.matter)
     cells = dict(
         zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule, _OTHERS[step.names_others])), strict=True)
     )
@@ -464,6 +492,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
         day = read_day(written, None)
     except ValueError:
         return "日期", _("日期应写成 2026-01-31")
+    text, files = _FILE.sub("", f" {text}").strip(), tuple(_FILE.findall(f" {text}"))
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
-    step = Step(name, kind, day, by, text, digest, matter, line)
+    step = Step(name, kind, day, by, text, digest, matter, line, files=files)
     return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

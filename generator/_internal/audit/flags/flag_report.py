@@ -10,16 +10,16 @@ from decimal import Decimal
 from textwrap import indent
 from typing import TypedDict
 
-from generator._internal.audit.flags.find_flags import red_flags_of
+from generator._internal.audit.flags.find_flags import by_money, red_flags_of
 from generator._internal.audit.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, Step
-from generator._internal.audit.flags.ordered_notes import ordered_notes
+from generator._internal.audit.flags.ordered_notes import ordered_notes, said_of_gaps
 from generator._internal.audit.flags.read_flags import CountyFlags
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import _
-from generator._internal.model.flag import Flag, NotCompared, in_file_order, minutes_by_rule
+from generator._internal.model.flag import Flag, in_file_order
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import distinct_names
 
@@ -105,7 +105,7 @@ class FlagReport:
                 file=flag.rows[0].file,
                 line=flag.rows[0].line or None,
                 amount=None if flag.amount is None else f"{flag.amount:.2f}",
-                message=flag.message,
+                message=flag.text,
                 id=flag.id,
                 state=status.state.value,
                 age=status.age(self.found.as_of),
@@ -217,19 +217,20 @@ class FlagReport:
                 lines = (f"{names[slug]}：{gone.sentence}", gone.as_asked, *steps)
                 yield without_unseen("\n  ".join(filter(None, lines)))
         yield from self.warnings()
-        yield from self._minutes()
+        yield from self._gaps()
         yield from self._spot_check()
         if len(found.villages) == 1:
             red_flags = red_flags_of(found.config)
             sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
             yield from (_("没有比对的："),) if sentences else ()
             for sentence, rules in sentences.items():
-                yield f"  {sentence}（{'；'.join(_(red_flags[name].title) for name in rules)}）"
+                titles = "；".join(_(red_flags[name].title) for name in rules)
+                yield f"  {sentence}（{titles}）" if titles else f"  {sentence}"
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
         for slug in found.villages:
-            notes = [note for note in found.unseen(slug).not_compared if not note.quotes_minutes]
+            notes = found.unseen(slug).not_compared
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
         yield from (
@@ -247,28 +248,26 @@ class FlagReport:
             yield "  " + _("还有 {count} 种情况").format(count=len(reasons) - _SHOWN_REASONS)
 
     def _spot_check(self) -> Iterator[str]:
-        """Yield the payments that only their words let pass; of several villages, where to find them."""
+        """Yield the payments of a single village that no other table accounts for."""
         found = self.found
-        if len(found.villages) != 1:
-            yield _("规则只认得一部分说法，换个说法就可能查不出；只写一个村名可以看到要抽查的支出。")
-        elif (check := found.unseen(next(iter(found.villages))).spot_check).largest:
+        if (
+            len(found.villages) == 1
+            and (check := found.unseen(next(iter(found.villages))).spot_check).largest
+        ):
             yield without_unseen("\n  ".join((check.sentence, *check.largest)))
 
-    def _minutes(self) -> Iterator[str]:
-        """Yield what only a meeting's words let pass, by rule; of several villages, each rule's largest."""
-        found, names, red_flags = self.found, self._names(), red_flags_of(self.found.config)
-        shown = None if len(found.villages) == 1 else _SHOWN_REASONS
-        counts, largest = Counter[str](), list[NotCompared]()
-        for slug in found.villages:
-            for name, notes in minutes_by_rule(found.unseen(slug).not_compared).items():
-                counts[name] += len(notes)
-                largest += notes[:shown]
-        yield from (_("只凭会议记录里的话没有提出的（程序读不懂会议记录，要由人来读）："),) if counts else ()
-        for name, notes in minutes_by_rule(largest).items():
-            yield f"  {_(red_flags[name].title)}  [{name}]"
-            yield from (without_unseen(f"    {names[one.village]} {one.reason}") for one in notes[:shown])
-            if rest := counts[name] - len(notes[:shown]):
-                yield "    " + _("还有 {count} 处，只写一个村名可以看到全部").format(count=rest)
+    def _gaps(self) -> Iterator[str]:
+        """Yield a line for each village with gaps, largest first; of a single village, each gap."""
+        found, names = self.found, self._names()
+        villages = ((slug, found.unseen(slug).gaps) for slug in found.villages)
+        for _key, slug, said in sorted(
+            (by_money(gaps[0]), slug, said_of_gaps(gaps)) for slug, gaps in villages if gaps
+        ):
+            yield f"{names[slug]}：{said}"
+            for gap in found.unseen(slug).gaps if len(found.villages) == 1 else ():
+                row, form = gap.rows[0], _("{state}（编号 {id}，校验值 {digest}）")
+                words = f"  {row.file}:{row.line}  {row.lead}  {gap.text}"
+                yield without_unseen(form.format(state=words, id=gap.id, digest=gap.digest))
 
     def _names(self) -> dict[str, str]:
         county = self.found.county

@@ -139,6 +139,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         ),
         tuple(receipt.sha256 for receipt in row.receipts),
         short_digest("", *entered) if resource.salt else "",
+        lead_column=row.table.schema.name_of("lead") or "",
     )
 
 

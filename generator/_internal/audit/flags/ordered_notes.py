@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
-from generator._internal.model.flag import NotCompared
+from generator._internal.model.flag import Flag, NotCompared
 
 
 def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
@@ -24,3 +24,10 @@ def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
 def said_of_lacking(records: str) -> str:
     """Return the sentence that ``records`` are not there."""
     return _("没有{records}，没有比对").format(records=records)
+
+
+def said_of_gaps(gaps: Sequence[Flag]) -> str:
+    """Return the line that stands for a village's gaps. Two may be about the same money, so it has no sum."""
+    said = _("{count} 处待补充").format(count=len(gaps))
+    largest = max(filter(None, (gap.amount for gap in gaps)), default=None)
+    return said + _("，最大的 {amount} 元").format(amount=money(largest)) if largest else said

@@ -93,10 +93,12 @@ class CountyFlags:
     def add(self, slug: str, own: VillageFlags, others: VillageFlags) -> None:
         """Keep what a village raised alone, and its part of what the county raised."""
         log = read_flag_log(self.villages[slug], self.config, self.as_of)
-        flags = log.named((*own.flags, *others.flags))
+        flags, gaps = log.sort_out((*own.flags, *own.gaps, *others.flags))
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
         notes = (*own.not_compared, *others.not_compared, *missing_log(slug, own, self.config))
-        rest = VillageFlags((), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit)
+        rest = VillageFlags(
+            (), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit, gaps=tuple(gaps)
+        )
         self._rest[slug] = _packed(rest)
         gone = log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing, unfit=own.unfit)
         self.gone += ((slug, one) for one in gone)
@@ -130,7 +132,7 @@ def read_flags(
     result.failures += together.failures
     flags: dict[str, list[Any]] = {}
     notes: dict[str, list[Any]] = {}
-    for flag in together.flags:
+    for flag in (*together.flags, *together.gaps):
         flags.setdefault(flag.village, []).append(flag)
     for note in together.not_compared:
         notes.setdefault(note.village, []).append(note)

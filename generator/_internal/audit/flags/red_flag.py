@@ -161,7 +161,7 @@ class RedFlag(ABC):
         if rows:
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows], MOST_NOTED))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
-            yield NotCompared(self.name, books.village.slug, reason + where, total or None, names_rows=True)
+            yield NotCompared(self.name, books.village.slug, reason + where, total or None)
 
 
 def said_as_read(sums: Iterable[Decimal]) -> str:

@@ -4,13 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from generator._internal.audit.flags.flag_log import FlagState, FlagStatus, GoneFlag, Step, StepKind
+from generator._internal.audit.flags.flag_log import (
+    FlagState,
+    FlagStatus,
+    GoneFlag,
+    Step,
+    StepKind,
+    file_store,
+)
+from generator._internal.audit.flags.ordered_notes import said_of_gaps
 from generator._internal.audit.flags.unseen_records import months_named
 from generator._internal.audit.site.worklist import Question, Worklist
 from generator._internal.audit.site.worklist_addresses import Addresses
 from generator._internal.audit.site.worklist_views import (
     DetailView,
     EntryView,
+    GapsView,
     GoneView,
     Link,
     ReceiptView,
@@ -83,9 +92,25 @@ class QuestionViews:
             age=self._age(question),
             is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
             note=status.note,
-            last=_step(status.steps[-1]) if is_replied else None,
+            last=self._step(village.slug, status.steps[-1]) if is_replied else None,
             button=self._to.button(question),
+            lead=next(filter(None, (row.lead for row in rows)), ""),
+            details=flag.details,
         )
+
+    def gaps(self, slug: str, most: int | None = None) -> GapsView:
+        """Return the line of a village's gaps, with at ``most`` so many of them."""
+        gaps = self._worklist.gaps[slug]
+        village = Link(self._worklist.names[slug], self._to.village(slug))
+        entries = [self.entry(gap) for gap in gaps[:most]]
+        return GapsView(village, said_of_gaps([gap.flag for gap in gaps]), entries, len(gaps) - len(entries))
+
+    def _step(self, slug: str, step: Step, *, is_old: bool = False) -> StepView:
+        title = _(_STEP_LABELS[step.kind]) + (_("（改动以前的）") if is_old else "")
+        store = file_store(self._worklist.villages[slug], self._worklist.private)
+        stored = (look_up(store, sha256) for sha256 in step.files)
+        files = [self._to.answer_file(slug, one) if one.is_sound else "" for one in stored]
+        return StepView(title, day(step.day), step.by, step.text, files)
 
     def rows(self, question: Question) -> list[FlaggedRow]:
         """Return a flag's rows, less those of villages that the reader may not see."""
@@ -131,7 +156,7 @@ class QuestionViews:
             ],
             left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
             steps=[
-                _step(step, is_old=step in status.old_steps)
+                self._step(flag.village, step, is_old=step in status.old_steps)
                 for step in status.all_steps
                 if not is_for_village or step.kind is not StepKind.CLOSE
             ],
@@ -153,7 +178,7 @@ class QuestionViews:
             Link(self._worklist.names[slug], self._to.gone(slug, gone)),
             gone.sentence,
             gone.as_asked,
-            [_step(step) for step in gone.steps],
+            [self._step(slug, step) for step in gone.steps],
             self._to.gone_button(slug, gone),
             heading=_("问过、这次没有列出的"),
             state=gone.state.value,
@@ -173,7 +198,7 @@ class QuestionViews:
                 "这件事现在没有列出：可能是有关的行改了、删了、看不到，或者后来有了退款、补记的账或会议。"
                 "它还没有了结；改过的话，请在答复里写明改了什么、为什么改。"
             ),
-            steps=[_step(step) for step in gone.steps if step.kind is not StepKind.CLOSE],
+            steps=[self._step(slug, step) for step in gone.steps if step.kind is not StepKind.CLOSE],
             button=None,
         )
 
@@ -186,11 +211,6 @@ def _since_asked(state: FlagState, days: int) -> str:
     if _is_overdue(state, days):
         return _("问了 {days} 天，超过 {limit} 天").format(days=days, limit=_ANSWER_DAYS)
     return _("问了 {days} 天").format(days=days) if days else _("今天问的")
-
-
-def _step(step: Step, *, is_old: bool = False) -> StepView:
-    title = _(_STEP_LABELS[step.kind]) + (_("（改动以前的）") if is_old else "")
-    return StepView(title, day(step.day), step.by, step.text)
 
 
 def ledger_words(worklist: Worklist, slug: str) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.audit.flags.find_flags import (
@@ -68,6 +69,7 @@ class Worklist:
 
     A village that is not among the ``examined`` could not be read. ``gone`` are flags that have steps and are
     no longer raised, ``names`` those of all villages of the county, and ``seed`` draws the lots.
+    ``gaps`` count nowhere and rank no village. ``private`` is the private content folder.
     """
 
     as_of: date
@@ -82,6 +84,8 @@ class Worklist:
     questions: list[Question] = field(default_factory=list)
     not_compared: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
     gone: dict[str, Sequence[GoneFlag]] = field(default_factory=dict)
+    gaps: dict[str, Sequence[Question]] = field(default_factory=dict)
+    private: Path | None = None
 
     def unclosed_gone(self, slug: str) -> list[GoneFlag]:
         """Return the flags of a village that are gone though nobody has closed them."""
@@ -111,15 +115,20 @@ def gather_worklist(
         red_flags_of(config),
         store_of(config.settings),
         {slug: examined[slug] for slug in villages if slug in examined},
+        private=config.settings.private_content,
     )
     flags: dict[str, list[Flag]] = {}
     notes: dict[str, list[NotCompared]] = {}
-    for flag in together.flags:
+    for flag in (*together.flags, *together.gaps):
         flags.setdefault(flag.village, []).append(flag)
     for note in together.not_compared:
         notes.setdefault(note.village, []).append(note)
     for slug, own in worklist.examined.items():
-        raised = own.log.named([*own.found.flags, *flags.get(slug, ())])
+        raised, gaps = own.log.sort_out([*own.found.flags, *own.found.gaps, *flags.get(slug, ())])
+        if gaps:
+            worklist.gaps[slug] = [
+                Question(gap, villages[slug], own.log.status(gap)) for gap in sorted(gaps, key=by_money)
+            ]
         worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
         found = own.found
         worklist.not_compared[slug] = (

@@ -75,6 +75,10 @@ class Addresses:
         """Return the address of a receipt on the page of the village ``slug``."""
         return f"{FOLDER}receipts/{slug}/{stored.sha256}.{stored.kind}"
 
+    def answer_file(self, slug: str, stored: Stored) -> str:
+        """Return the address of a file that came with an answer."""
+        return f"{FOLDER}answers/{slug}/{stored.sha256}.{stored.kind}"
+
     def asset(self, name: str) -> str:
         """Return the address of the style sheet or the script."""
         return f"{FOLDER}{name}"

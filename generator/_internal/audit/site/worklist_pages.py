@@ -9,6 +9,7 @@ from functools import cached_property
 from math import ceil
 from pathlib import Path
 
+from generator._internal.audit.flags.find_flags import by_money
 from generator._internal.audit.flags.flag_log import FlagState, GoneFlag
 from generator._internal.audit.flags.ordered_notes import ordered_notes
 from generator._internal.audit.site.question_views import STATE_LABELS, QuestionViews, ledger_words
@@ -17,6 +18,7 @@ from generator._internal.audit.site.worklist import Question, Worklist
 from generator._internal.audit.site.worklist_addresses import Addresses, Selection
 from generator._internal.audit.site.worklist_views import (
     CoverageRow,
+    GapsView,
     Link,
     RuleView,
     VillageView,
@@ -24,7 +26,6 @@ from generator._internal.audit.site.worklist_views import (
     WorklistView,
 )
 from generator._internal.messages import _
-from generator._internal.model.flag import minutes_by_rule
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.renderer import Renderer
@@ -82,6 +83,17 @@ class WorklistPages:
             if scope.township in ("", self._worklist.villages[slug].township)
             for gone in self._worklist.gone[slug]
             if (gone.state == scope.state if scope.state else not gone.is_closed)
+        ]
+
+    def gaps_in(self, scope: Selection) -> list[GapsView]:
+        """Return the lines of the villages with the largest gaps; a township's page has all of its own."""
+        largest = (gaps[0] for gaps in self._worklist.gaps.values() if not scope.rule)
+        own = sorted(
+            (one.flag for one in largest if scope.township in ("", one.village.township)), key=by_money
+        )
+        return [
+            self._views.gaps(one.village, _FLAGS_PER_VISIT)
+            for one in (own if scope.township else own[:_FLAGS_PER_PAGE])
         ]
 
     def _page_numbers(self, selection: Selection) -> range:
@@ -148,6 +160,7 @@ class WorklistPages:
             coverage_url=to.coverage(1),
             rules_url=to.rule(),
             unlisted=len(unlisted),
+            gaps=self.gaps_in(selection) if is_front else (),
         )
         words = (worklist.townships.get(first.township), rule, first.state and titles[first.state])
         title = " · ".join(filter(None, (_("要问的事"), *words, str(page) if page > 1 else "")))
@@ -243,10 +256,7 @@ class WorklistPages:
                 (sentence, _("、").join(_(worklist.rules[name].title) for name in names))
                 for sentence, names in ordered_notes(notes).items()
             ],
-            minutes=[
-                (_(worklist.rules[name].title), [note.reason for note in quoting])
-                for name, quoting in minutes_by_rule(notes).items()
-            ],
+            gaps=self._views.gaps(village.slug) if village.slug in worklist.gaps else None,
         )
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 

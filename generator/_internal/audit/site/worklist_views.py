@@ -25,6 +25,7 @@ class StepView(NamedTuple):
     when: str
     role: str
     text: str
+    files: Sequence[str] = ()
 
 
 class EntryView(NamedTuple):
@@ -46,6 +47,17 @@ class EntryView(NamedTuple):
     note: str
     last: StepView | None
     button: Link | None
+    lead: str = ""
+    details: Sequence[str] = ()
+
+
+class GapsView(NamedTuple):
+    """A village's gaps as one folded line, with the largest of them."""
+
+    village: Link
+    sentence: str
+    entries: Sequence[EntryView]
+    left_out: int
 
 
 class GoneView(NamedTuple):
@@ -101,6 +113,7 @@ class WorklistView(NamedTuple):
     coverage_url: str
     rules_url: str
     unlisted: int = 0
+    gaps: Sequence[GapsView] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,8 +155,10 @@ class VillageView(NamedTuple):
     gone: Sequence[GoneView] = ()
     ledger: str = ""
     not_compared: Sequence[tuple[str, str]] = ()
+    # Always empty; a county's own template may still read it.
     minutes: Sequence[tuple[str, Sequence[str]]] = ()
     spot_check: SpotCheck | None = None
+    gaps: GapsView | None = None
 
 
 class RuleView(NamedTuple):

@@ -57,7 +57,7 @@ from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
-from generator._internal.records.find_files import ANSWERS, INVOICES, County
+from generator._internal.records.find_files import ANSWERS, FLAG_FILES, INVOICES, County
 from generator._internal.records.source_file import PARTIES_SUFFIX
 from generator._internal.system.disk_errors import is_disk_full, require_room
 
@@ -479,11 +479,14 @@ class SubmissionService:
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
             self._postings.add(name, posting, reviewer, passphrase, moment, again=again)
 
-    def add_flag_step(self, log: Path, step: Step, moment: datetime) -> None:
+    def add_flag_step(
+        self, log: Path, step: Step, moment: datetime, attached: Mapping[str, bytes] | None = None
+    ) -> None:
         """Add a step to a village's private file of questions and answers; raises FlagLogError."""
         # No commit of the records belongs to it, so one that was cut short is finished.
         with self._locked(is_atomic=False):
             files = {log: with_step(log.read_bytes() if log.is_file() else b"", step)}
+            files |= {log.parent / FLAG_FILES / name: content for name, content in (attached or {}).items()}
             write_directly(self._record_roots, files, _("记下一步问答"), CommitAuthor(_("填报台"), moment))
 
     def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig, mask_digits
@@ -56,6 +57,7 @@ from generator._internal.records.stored_files import stored_file
 __all__ = [
     "FILE_LIMIT",
     "AttachResult",
+    "FileGuard",
     "ReceiptTarget",
     "UploadedFile",
     "attach_files",
@@ -116,6 +118,43 @@ class _Cell:
         return receipts_in(self.rows.cell(self.index, self.rows.column))
 
 
+class CleanedFile(NamedTuple):
+    """What the guard found in an upload, and its cleaned bytes, in which ``covered`` numbers are black."""
+
+    findings: list[Finding]
+    kind: str = ""
+    content: bytes = b""
+    sha256: str = ""
+    covered: int = 0
+
+
+class FileGuard:
+    """Cleans pictures and PDF files, and scans them for personal data."""
+
+    def __init__(self, config: CountyConfig, office_phones: frozenset[str], as_of: date) -> None:
+        self._config, self._phones, self._as_of = config, office_phones, as_of
+        self.scanner, self.allowlist = LeakScanner(office_phones), load_allowances(config.root)
+        use_models(config.settings.ocr_models)
+
+    def check(self, upload: UploadedFile, *, covers: bool) -> CleanedFile:
+        """Return ``upload`` cleaned; ``covers`` blacks out the personal numbers found in it."""
+        name, covered = upload.shown_name, 0
+        try:
+            kind, content = _clean_upload(upload)
+            if covers:
+                content, covered = _black_out_numbers(upload, kind, content, self._phones)
+        except ReceiptRejectedError as problem:
+            return CleanedFile([Finding.of(problem.code, Place(name), **problem.facts)])
+        leaks = self.scanner.scan(name, _extract_text(content), is_content=True)
+        digest = hashlib.sha256(content).hexdigest()
+        findings = [
+            *_suffix_findings(upload, name),
+            *(_in_receipt(finding_of(leak), kind) for leak in self.allowlist.keep(leaks, self._as_of)),
+            *_erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, self._config),
+        ]
+        return CleanedFile(findings, kind, content, digest, covered)
+
+
 def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
     """Return the file that names the receipts of ``location``."""
     folder = config.settings.content / location.village.folder
@@ -153,37 +192,23 @@ def attach_files(
     place = Place(outcome.display_path, cell.index + 2, cell.rows.column)
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
-    office_phones = public_phone_numbers(location.village, county.townships, config)
-    scanner = LeakScanner(office_phones)
-    use_models(config.settings.ocr_models)
+    guard = FileGuard(config, public_phone_numbers(location.village, county.townships, config), as_of)
     covered = 0
-    allowlist = load_allowances(config.root)
     cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
     files, refusals = with_invoices(files)
     findings += refusals
     invoices: dict[str, tuple[Invoice, ...]] = {}
     for upload in files:
-        name = upload.shown_name
         findings += _invoice_findings(upload, cell)
         findings += _caption_findings(upload.caption, place)
         caption = [Piece(upload.caption, place.line, place.column)]
-        leaks = scanner.scan(outcome.display_path, caption, is_content=True, is_new=always_new)
-        try:
-            kind, content = _clean_upload(upload)
-            if covers:
-                content, count = _black_out_numbers(upload, kind, content, office_phones)
-                covered += count
-        except ReceiptRejectedError as problem:
-            findings.append(Finding.of(problem.code, Place(name), **problem.facts))
-        else:
-            findings += _suffix_findings(upload, name)
-            found = allowlist.keep(scanner.scan(name, _extract_text(content), is_content=True), as_of)
-            findings += (_in_receipt(finding_of(leak), kind) for leak in found)
-            digest = hashlib.sha256(content).hexdigest()
-            findings += _erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, config)
-            cleaned_files[Receipt(upload.caption, digest)] = (kind, content)
-            invoices |= {digest: upload.invoices} if upload.invoices else {}
-        findings += map(finding_of, allowlist.keep(leaks, as_of))
+        leaks = guard.scanner.scan(outcome.display_path, caption, is_content=True, is_new=always_new)
+        passed = guard.check(upload, covers=covers)
+        findings += (*passed.findings, *map(finding_of, guard.allowlist.keep(leaks, as_of)))
+        covered += passed.covered
+        if passed.content:
+            cleaned_files[Receipt(upload.caption, passed.sha256)] = (passed.kind, passed.content)
+            invoices |= {passed.sha256: upload.invoices} if upload.invoices else {}
     outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
     if outcome.has_errors:
         return outcome

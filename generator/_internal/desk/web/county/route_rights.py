@@ -110,6 +110,8 @@ ROUTE_ACTIONS = {
     "flags.one": Action.INQUIRE,
     "flags.close": Action.CLOSE,
     "flags.question": Action.PREPARE,
+    "flags.file": Action.INQUIRE,
+    "flags.own_file": Action.PREPARE,
     "flags.asset": Action.OVERVIEW,
     # Administration
     "administration.show": Action.MANAGE,

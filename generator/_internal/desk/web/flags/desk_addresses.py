@@ -17,6 +17,7 @@ class DeskAddresses(Addresses):
 
     combines = True
     most_pages = None
+    _file_route = "flags.file"
 
     def __init__(self, *, may_close: bool = False) -> None:
         self._may_close = may_close
@@ -78,6 +79,10 @@ class DeskAddresses(Addresses):
         """Return the address of a receipt."""
         return url_for("receipts.file", sha256=stored.sha256, village=slug)
 
+    def answer_file(self, slug: str, stored: Stored) -> str:
+        """Return the address of a file that came with an answer."""
+        return url_for(self._file_route, village=slug, sha256=stored.sha256)
+
     def asset(self, name: str) -> str:
         """Return the address of the style sheet or the script."""
         return url_for("flags.asset", file=name)
@@ -85,6 +90,8 @@ class DeskAddresses(Addresses):
 
 class VillageAddresses(DeskAddresses):
     """The addresses for a village's clerk, who has only her month board and each question's page."""
+
+    _file_route = "flags.own_file"
 
     def listing(self, selection: Selection) -> str:
         """Return the address of the month board."""

@@ -16,6 +16,7 @@ from generator._internal.audit.flags.flag_log import (
     GoneFlag,
     Step,
     StepKind,
+    file_store,
     log_path,
 )
 from generator._internal.audit.flags.lot_seed import lot_seed
@@ -25,19 +26,20 @@ from generator._internal.audit.site.worklist_pages import SCRIPT, STYLES, Workli
 from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.flags.answer_files import answer_files
 from generator._internal.desk.web.flags.desk_addresses import DeskAddresses, VillageAddresses
 from generator._internal.desk.web.flags.village_questions import (
-    BoardQuestion,
     asked_worklist,
-    board_questions,
     gone_for_village,
     is_for_village,
     may_name_others,
 )
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.routes.receipt_routes import stored_response
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
 from generator._internal.model.flag import short_digest
+from generator._internal.model.receipt import SHA256, stored_name
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.renderer import TEMPLATES, Renderer
@@ -166,7 +168,8 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     village = _village(context, name)
     worklist = _worklist(context, village)
     pages, to = _pages(context, worklist), DeskAddresses()
-    question = next((one for one in pages.by_village.get(village.slug, ()) if one.flag.id == flag), None)
+    listed = (*pages.by_village.get(village.slug, ()), *worklist.gaps.get(village.slug, ()))
+    question = next((one for one in listed if one.flag.id == flag), None)
     gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
     kinds: Sequence[StepKind]
     if question is not None:
@@ -232,13 +235,23 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     return _form(page, version, kinds, kinds[0], note, action=action, is_village=True)
 
 
-def questions_on_board(context: AppContext) -> list[BoardQuestion]:
-    """Return the questions that were put to the villages whose records the account prepares."""
-    villages = (
-        one for one in context.snapshot().county.villages if context.may(Action.PREPARE, [one.folder])
-    )
-    worklist = asked_worklist(context, villages)
-    return [] if worklist is None else board_questions(worklist)
+@flags.get("/flags/files/<village>/<sha256>")
+def file(village: str, sha256: str) -> Response:
+    """Return a file that came with an answer."""
+    context = current_context()
+    store = file_store(_village(context, village), context.whole_county().config.settings.private_content)
+    return stored_response(store, sha256) if SHA256.fullmatch(sha256) else abort(404)
+
+
+@flags.get("/questions/<village>/files/<sha256>")
+def own_file(village: str, sha256: str) -> Response:
+    """Return such a file to the village, if it belongs to a question that the village sees."""
+    context = current_context()
+    worklist = asked_worklist(context, [_village(context, village)]) or abort(404)
+    steps = [step for one in worklist.questions if is_for_village(one) for step in one.status.all_steps]
+    steps += (step for _slug, gone in gone_for_village(worklist) for step in gone.steps)
+    is_seen = any(sha256 in step.files and step.kind is not StepKind.CLOSE for step in steps)
+    return file(village, sha256) if is_seen else abort(404)
 
 
 def _version(question: Question | GoneFlag) -> str:
@@ -299,4 +312,6 @@ def _note(
     step = (
         Step.on(question.flag, kind, day, by, text) if question else Step.on_gone(flag, kind, day, by, text)
     )
-    context.office.add_flag_step(path, step, context.clock())
+    files = answer_files(context, village)
+    named = {stored_name(sha256, suffix): content for sha256, (suffix, content) in files.items()}
+    context.office.add_flag_step(path, replace(step, files=tuple(files)), context.clock(), named)

@@ -9,6 +9,7 @@ from generator._internal.audit.flags.flag_log import FlagState, GoneFlag, StepKi
 from generator._internal.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.audit.site.question_views import QuestionViews
 from generator._internal.audit.site.worklist import Question, Worklist
+from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.flags.desk_addresses import VillageAddresses
 from generator._internal.messages import _
@@ -47,6 +48,15 @@ def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
         for gone in own
         if gone.asked_on and not may_name_others(gone, worklist.rules)
     ]
+
+
+def questions_on_board(context: AppContext) -> list[BoardQuestion]:
+    """Return the questions that were put to the villages whose records the account prepares."""
+    villages = (
+        one for one in context.snapshot().county.villages if context.may(Action.PREPARE, [one.folder])
+    )
+    worklist = asked_worklist(context, villages)
+    return [] if worklist is None else board_questions(worklist)
 
 
 def board_questions(worklist: Worklist) -> list[BoardQuestion]:

@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.board.month_board import month_board
 from generator._internal.desk.web.board.moved_villages import moved_notices
-from generator._internal.desk.web.flags.flag_routes import questions_on_board
+from generator._internal.desk.web.flags.village_questions import questions_on_board
 from generator._internal.desk.web.form_input import BadFormError, parse_table_hints, text_field, uploads_of
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.routes.document_routes import begin_from_text

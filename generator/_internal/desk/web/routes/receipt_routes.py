@@ -44,7 +44,7 @@ from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import IN_PICTURE
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
-from generator._internal.records.receipt_store import look_up, store_of
+from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
 from generator._internal.records.stored_files import stored_file
 
 receipts = Blueprint("receipts", __name__)
@@ -324,9 +324,14 @@ def file(sha256: str) -> Response:
     context = current_context()
     store = store_of(context.whole_county().config.settings)
     is_seen = SHA256.fullmatch(sha256) and may_see_receipt(context, sha256, request.args.get("village", ""))
-    stored = look_up(store, sha256) if is_seen else None
-    content = store.get(stored.name) if store is not None and stored is not None and stored.is_sound else None
-    if stored is None or content is None:
+    return stored_response(store if is_seen else None, sha256)
+
+
+def stored_response(store: ReceiptStore | None, sha256: str) -> Response:
+    """Return a picture or PDF file of ``store``; raises UploadNotFoundError."""
+    stored = look_up(store, sha256)
+    content = store.get(stored.name) if store is not None and stored.is_sound else None
+    if content is None:
         raise UploadNotFoundError(sha256)
     if stored.kind == "pdf":
         return download(content, f"{sha256[:8]}.pdf")

@@ -1,0 +1,34 @@
+"""Takes the files that come with an answer through the privacy guard of receipts."""
+
+from __future__ import annotations
+
+from flask import request
+
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.form_input import BadFormError, display_file_name
+from generator._internal.formats.ocr.reader import ocr_problem
+from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.receipts.attach_receipts import FILE_LIMIT, FileGuard, UploadedFile
+from generator._internal.messages import _
+from generator._internal.model.village import Village
+
+_AT_ONCE = 4
+
+
+def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, bytes]]:
+    """Return suffix and cleaned bytes of the form's files, by digest; raises BadFormError."""
+    sent = [file for file in request.files.getlist("files") if file.filename]
+    if len(sent) > _AT_ONCE:
+        raise BadFormError(_("一次最多附 {count} 份。").format(count=_AT_ONCE))
+    if not sent:
+        return {}
+    snapshot, found = context.whole_county(), {}
+    phones = public_phone_numbers(village, snapshot.county.townships, snapshot.config)
+    guard = FileGuard(snapshot.config, phones, context.day(snapshot))
+    for file in sent:
+        upload = UploadedFile(display_file_name(file.filename or ""), file.stream.read(FILE_LIMIT + 1), "")
+        passed = guard.check(upload, covers=not ocr_problem())
+        if error := next((one for one in passed.findings if one.is_error), None):
+            raise BadFormError(f"{error.place.file}：{error.message}。{error.desk_hint}")
+        found[passed.sha256] = passed.kind, passed.content
+    return found
