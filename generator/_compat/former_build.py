@@ -11,12 +11,11 @@ import threading
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from generator._compat import former_audit
 from generator._compat.former_caches import Overview, Past, Sources, mark_of_part, restored
 from generator._compat.former_dicts import finding_of_mapping
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
@@ -358,9 +357,8 @@ class _CrewExecutor:
     crew: Any
 
     def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
-        order = former_audit.BuildContext(**{one.name: getattr(context, one.name) for one in fields(context)})
-        self.crew.begin(tasks, order)
-        yield from self.crew.carry_out(tasks, order)
+        self.crew.begin(tasks, context)
+        yield from self.crew.carry_out(tasks, context)
 
 
 def run_build(

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import wraps
 from inspect import signature
 from typing import Any
+
+from generator._compat.table import resolve
 
 Arguments = tuple[Sequence[Any], dict[str, Any]]
 
@@ -18,6 +20,7 @@ class Translation:
     renamed: Mapping[str, str]
     order: Sequence[str] = ()
     dropped: frozenset[str] = frozenset()
+    added: Mapping[str, str] = field(default_factory=dict)
 
     def __call__(self, arguments: Sequence[Any], keywords: Mapping[str, Any]) -> Arguments:
         """Return a released call's arguments as today's function takes them."""
@@ -25,6 +28,7 @@ class Translation:
         passed = {name: value for name, value in named.items() if name not in self.renamed}
         # Last, because ``dataclasses.replace`` also passes the field under today's name.
         passed |= {self.renamed[name]: value for name, value in named.items() if name in self.renamed}
+        passed |= {name: resolve(place) for name, place in self.added.items() if name not in passed}
         return arguments[len(self.order) :], {
             name: passed[name] for name in passed if name not in self.dropped
         }
@@ -39,7 +43,11 @@ def accepting(
     today = signature(function).parameters
     inner = getattr(function, "translation", Translation({})).renamed
     dropped = frozenset(name for name in order if name not in today and name not in {**inner, **renamed})
-    translation = Translation(renamed, order, dropped)
+    return translating(function, Translation(renamed, order, dropped))
+
+
+def translating(function: Callable[..., Any], translation: Translation) -> Callable[..., Any]:
+    """Return ``function`` behind the ``translation`` of its arguments."""
 
     @wraps(function)
     def call(*arguments: Any, **keywords: Any) -> Any:

@@ -15,7 +15,7 @@ from operator import attrgetter
 from types import FunctionType, ModuleType
 from typing import Any
 
-from generator._compat.former_calls import FormerConstructor, accepting
+from generator._compat.former_calls import FormerConstructor, Translation, accepting, translating
 from generator._compat.table import ClassChanges, former_names, resolve
 
 
@@ -63,7 +63,9 @@ def _complete_module(module: ModuleType) -> None:
         _complete_class(owner.__mro__[1] if isinstance(owner, FormerConstructor) else owner, changes)
 
 
-def _complete_class(owner: type, changes: ClassChanges) -> None:
+def _complete_class(owner: Any, changes: ClassChanges) -> None:
+    if changes.added:
+        owner.__init__ = translating(owner.__init__, Translation({}, added=changes.added))
     for name, renamed in changes.keywords.items():
         today = changes.members.get(name, name)
         if ":" not in today:

@@ -25,6 +25,12 @@ from pathlib import Path
 from typing import Any
 
 FILE = Path(__file__).with_name("former_names.tsv")
+# Released classes that have since gained a required ``audit_step``.
+_AUDITED = (
+    ("builder.jobs", "BuildContext"),
+    ("builder.build_portal", "PortalContext"),
+    ("builder.dask_batches", "WorkerConfig"),
+)
 
 
 @dataclass(slots=True)
@@ -33,6 +39,8 @@ class ClassChanges:
 
     members: dict[str, str] = field(default_factory=dict)
     keywords: defaultdict[str, dict[str, str]] = field(default_factory=lambda: defaultdict(dict))
+    # New keywords of the constructor, each with the place of the value that a released call means.
+    added: dict[str, str] = field(default_factory=dict)
 
 
 class FormerNames:
@@ -58,6 +66,11 @@ class FormerNames:
                     changes.members[member] = today
             elif parameter:
                 self.keywords[path][parameter] = today
+        for module, name in _AUDITED:
+            home, _colon, successor = self.place_of(module, name).partition(":")
+            self.classes[home][successor].added["audit_step"] = (
+                "_internal.audit.builder.county_audit:AUDIT_STEP"
+            )
 
     def place_of(self, module: str, name: str) -> str:
         """Return where a name of a former module is today, as ``module:name``."""

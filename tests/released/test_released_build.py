@@ -5,8 +5,10 @@ from __future__ import annotations
 import subprocess
 import sys
 import time
+from dataclasses import fields
 from datetime import UTC, datetime
 from pathlib import Path
+from pkgutil import resolve_name
 from types import SimpleNamespace
 
 import pytest
@@ -30,6 +32,7 @@ from generator.publish.logbook import Logbook
 from generator.publish.publishing import Terms, put_out
 from generator.publish.staging import stage
 
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from tests.support.sample import AS_OF, ROOT, lean_sample
 
 SLUG = "qingshi"
@@ -151,3 +154,20 @@ def test_a_sheet_is_written_only_when_its_key_changes(tmp_path: Path):
         return (tmp_path / "site" / "index.html").read_bytes()
 
     assert [write("1", b"a"), write("1", b"b"), write("2", b"c")] == [b"a", b"a", b"c"]
+
+
+def test_a_context_that_the_package_makes_is_an_instance_of_the_released_class():
+    for module, name, today in (
+        ("builder.jobs", "BuildContext", "jobs.BuildContext"),
+        ("pipeline.orders", "Order", "jobs.BuildContext"),
+        ("builder.build_portal", "PortalContext", "portal.portal_context.PortalContext"),
+        ("builder.dask_batches", "WorkerConfig", "workers.dask_executor.WorkerConfig"),
+        ("pipeline.shards", "Brief", "workers.dask_executor.WorkerConfig"),
+    ):
+        released = resolve_name(f"generator.{module}:{name}")
+        own = resolve_name(f"generator._internal.builder.{today}")
+        arguments = dict.fromkeys(field.name for field in fields(own) if not field.kw_only)
+
+        made = own(**arguments, audit_step=AUDIT_STEP)
+
+        assert isinstance(made, released) and released(**arguments) == made, name
