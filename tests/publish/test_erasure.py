@@ -204,8 +204,9 @@ def test_the_server_follows_an_erasure_in_the_repository_of_the_lists(
 
     done, night = server.erase("--file", "old.csv", root=lists.root), server.night()
 
-    assert (done.returncode, night.returncode) == (0, 0), done.stdout + done.stderr + night.stdout
-    assert holders(tmp_path / "srv") == []
+    # The hub has no hook, so the purge ends before the site is published anew and must not report success.
+    assert (done.returncode, night.returncode) == (1, 0), done.stdout + done.stderr + night.stdout
+    assert "还没有看到重新发布" in done.stderr and holders(tmp_path / "srv") == []
 
 
 @pytest.mark.soak

@@ -1,4 +1,4 @@
-"""A server that the second release installed, and that has published, goes on under today's program."""
+"""A server that an earlier release installed, and that has published, goes on under today's program."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from generator.model.publication_log import NAME as LOG
 
+from generator._internal.git.remote.push_outcome import Outcome
 from tests.support.git.repositories import left_alone
 from tests.support.publish.office import LISTED, MONTH, Office, append, commit, git
 from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER
@@ -24,12 +25,12 @@ ELSEWHERE = "cunwu build; cunwu publish ../elsewhere; git add --all; git commit 
 class ReleasedOffice(Office):
     """A county and its server as the release made them; ``program`` is the code that is installed."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, release: str = RELEASE) -> None:
         self.folder, self.root, self.lists = folder, folder / "county", folder / "county-private"
         self.store, self.www, self.program = folder / "srv/county.git", folder / "srv/www", folder / "program"
         self.program.mkdir()
         self.root.mkdir()
-        self.shell(f"git -C {ROOT} archive {RELEASE} | tar -x -C {self.program}")
+        self.shell(f"git -C {ROOT} archive {release} | tar -x -C {self.program}")
         self.shell(f"""
             cunwu init . --code 999900 --name 示范县 --township 清溪镇=999901000000 --start 2026-08-01
             git config user.name 县管理员; git config user.email a@example.invalid
@@ -40,7 +41,8 @@ class ReleasedOffice(Office):
         append(self.root / REGISTER, LINE)
         commit(self.root)
         self.shell(f"git push --set-upstream origin main; {CORRECT}; git push")
-        assert "cunwu.lists" not in git(self.store, "config", "--list") and self.lines() == 2
+        assert self.lines() == 2
+        assert ("cunwu.lists" in git(self.store, "config", "--list")) == (release != RELEASE)
 
     def shell(self, script: str) -> str:
         paths = {
@@ -125,3 +127,16 @@ def test_the_release_s_pipeline_script_publishes_and_pushes_its_log_with_today_s
     )
 
     assert git(tmp_path / "host.git", "show", f"main:{LOG}").count("\n") == 3
+
+
+def test_a_server_of_the_third_release_publishes_before_and_after_it_is_installed_again(tmp_path: Path):
+    office = ReleasedOffice(tmp_path, "88cd3edd")
+    office.replace_program()
+
+    before = office.shell(f"{CORRECT}; git push")
+    office.install()
+    after = office.shell(f"{CORRECT}; git push")
+
+    assert Outcome.PUBLISHED.line in before and Outcome.PUBLISHED.line in after
+    assert "又又又维修水渠" in office.page(MONTH) and office.lines() == 4
+    office.shell(f"git pull --rebase; cunwu verify {office.www}/current --all")

@@ -112,7 +112,8 @@ def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(s
     blob = server.git("hash-object", str(receipt))
     server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
     server.commit()
-    server.run("sync")
+    synced = cunwu("sync", cwd=server.root)
+    assert synced.returncode == 1 and "服务器没有备份好" in synced.stderr
     (erasure,) = (entry for entry in entries(server.root) if entry.kind == "receipt-erasure")
     assert erasure.by[ERASED].startswith("account:")
     server.destroy()
