@@ -16,7 +16,7 @@ from generator._internal.server.nightly_job import NightlyJob
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.publish.office import LIST, LISTED, MONTH, PERSONS, WHERE, Office, append, commit, git
-from tests.support.publish.shown_county import REGISTER
+from tests.support.publish.shown_county import AUGUST, REGISTER
 
 
 @pytest.fixture
@@ -41,6 +41,20 @@ def test_one_push_brings_a_list_and_a_receipt_to_the_page_and_to_another_clone(o
     assert (office.folder / "other/county-private" / LIST).read_text("utf-8") == PERSONS
     for name in ("county-private.git", "county-work/county-private", "county-keys"):
         assert stat.S_IMODE((office.folder / "srv" / name).stat().st_mode) == 0o700
+
+
+@pytest.mark.soak
+def test_a_later_push_brings_the_receipt_of_a_ledger_saved_as_utf_16(office: Office):
+    commit(office.root)
+    git(office.root, "push", "--set-upstream", "origin", "main")
+    git(office.root, "pull", "--rebase")
+    stored, ledger = office.attach(), office.root / AUGUST
+    ledger.write_text(ledger.read_text("utf-8"), "utf-16")
+    commit(office.root)
+
+    git(office.root, "push")
+
+    assert stored.name in office.page(MONTH) and "票据图像暂缺" not in office.page(MONTH)
 
 
 @pytest.mark.soak

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from generator._internal.git.git_log import is_shallow
 from generator._internal.git.queries import reaches
+from generator._internal.git.remote.receipt_refs import CHANGED_RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import git_output, git_text, run_git, try_git
 from generator._internal.messages import _
@@ -117,8 +118,7 @@ class WorkClone:
 
     def names_new_receipts(self, since: str) -> bool:
         """Return whether a row with a receipt has changed after the commit ``since``."""
-        search = ("--name-only", "--no-textconv", "-G", " sha256:")
-        return bool(run_git(self.root, "diff", *search, since, "HEAD", "--", ":(icase)*.csv"))
+        return bool(run_git(self.root, "diff", "--name-only", since, "HEAD", *CHANGED_RECEIPTS))
 
     def note(self, name: str) -> str:
         """Return what an earlier publication noted under ``name``, or ""."""

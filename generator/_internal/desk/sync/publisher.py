@@ -29,6 +29,7 @@ from generator._internal.git.purge.erased_history import prune, stored_remains
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.push_outcome import Outcome, is_unpublished, read_outcome
+from generator._internal.git.remote.receipt_refs import CHANGED_RECEIPTS
 from generator._internal.git.remote.remote_sync import PushResult, merge_base, refs_below, refs_holding
 from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.run_git import git_output
@@ -256,9 +257,7 @@ class Publisher:
                 return
             span = ("log", "-1", "--format=%H", "--ignore-missing", *tips, "--not", *self._carried)
             root = self._record_roots.root
-            names_one = git_output(
-                root, *span, "--no-textconv", "-G sha256:", "--", ":(icase)*.csv", ":(icase)*.y*ml"
-            )
+            names_one = git_output(root, *span, *CHANGED_RECEIPTS)
             if names_one == "" and git_output(root, *span, "--", ERASED_RECEIPTS) == "":
                 self._carried = tips
                 return

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from generator._internal.git.remote.carried_note import CARRIED_NOTE, LIST_STATUS
 from generator._internal.git.remote.push_outcome import Outcome
-from generator._internal.git.remote.receipt_refs import PUBLISH, RECEIPTS
+from generator._internal.git.remote.receipt_refs import PUBLISH, RECEIPT_MARK, RECEIPTS
 from generator._internal.system.text_templates import render_template
 
 # The words by which a hook is recognised as ours.
@@ -26,7 +26,7 @@ def scripts(is_server: bool) -> Iterator[tuple[str, str]]:
     yield _script("pre-commit")
     yield _script("pre-merge-commit", template="pre-commit")
     yield _script("commit-msg")
-    yield _script("pre-push", carried_note=CARRIED_NOTE, list_status=LIST_STATUS)
+    yield _script("pre-push", carried_note=CARRIED_NOTE, list_status=LIST_STATUS, receipt_mark=RECEIPT_MARK)
 
 
 def publishing_script(publish: Path) -> tuple[str, str]:

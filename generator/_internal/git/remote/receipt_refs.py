@@ -34,6 +34,10 @@ _RECEIPT_REF = re.compile(
     rf"^(\w+)\t{RECEIPTS}(([0-9a-f]{{2}})/\3[0-9a-f]{{62}}\.(?:{'|'.join(KINDS)}))$", re.M
 )
 _RECEIPT_DIGEST = re.compile(r" sha256:([0-9a-f]{64})")
+# What precedes a digest, for git, which searches bytes: in UTF-16 a null byte stands between the letters.
+RECEIPT_MARK = "[[:cntrl:]]?".join(" sha256:")
+# Arguments of ``git diff`` and ``git log`` that select the records in which a row with a receipt changed.
+CHANGED_RECEIPTS = ("--text", "--no-textconv", "-G", RECEIPT_MARK, "--", ":(icase)*.csv", ":(icase)*.y*ml")
 # A command line on Windows holds 32,000 characters.
 _BATCH_SIZE = 200
 
@@ -114,12 +118,13 @@ def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:
 
 def named_digests(content: Path, *, with_proposals: bool) -> set[str]:
     """Return the receipts that the committed records in ``content`` name, and those of other branches."""
-    text = git_output(content, "grep", "-h", "-o", "-E", _RECEIPT_DIGEST.pattern, "HEAD", "--", ".") or ""
+    pattern = f"{RECEIPT_MARK}[[:cntrl:]0123456789abcdef]+"
+    text = git_output(content, "grep", "--text", "-h", "-o", "-E", pattern, "HEAD", "--", ".") or ""
     if with_proposals:
         plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
         patches = git_output(content, "log", *plain, "--branches", "--not", "HEAD", "--", ".") or ""
         text += "".join(line for line in patches.split("\n") if line.startswith("+"))
-    return set(_RECEIPT_DIGEST.findall(text))
+    return set(_RECEIPT_DIGEST.findall(text.replace("\0", "")))
 
 
 def set_remote(top: Path, name: str, address: str) -> None:

@@ -43,8 +43,8 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     content = path.read_bytes()
     rows = stored_rows(content, config.display_path(path), draft.village, config)
     if rows is None:
-        found = [_finding(draft, config, "sheet-receipts-unread")] if _DIGEST_PREFIX in content else []
-        return draft, found
+        has_receipts = _DIGEST_PREFIX in content.replace(b"\0", b"")  # in UTF-16 too
+        return draft, [_finding(draft, config, "sheet-receipts-unread")] if has_receipts else []
     names = [field.name for field in schema.fields]
     old = dict(_filled_rows(rows, schema, columns))
     if not old:
