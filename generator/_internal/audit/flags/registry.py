@@ -11,9 +11,10 @@ from generator._internal.audit.flags.evidence.bank_statements import (
     OnlyInLedger,
 )
 from generator._internal.audit.flags.evidence.overused_invoices import InvoiceOverused
-from generator._internal.audit.flags.income import overpaid, pay, unbooked
+from generator._internal.audit.flags.income import debts, dividends, overpaid, pay, unbooked
 from generator._internal.audit.flags.income.other_payees import PaidToOther
-from generator._internal.audit.flags.land.cheap_leases import LongCheapLease, LowRent
+from generator._internal.audit.flags.land.cheap_leases import LongCheapLease
+from generator._internal.audit.flags.land.low_rent import LowRent
 from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.audit.flags.lists.areas import CollectiveFieldArea, GrowingArea, LargeArea
@@ -69,8 +70,8 @@ RED_FLAGS: tuple[type[RedFlag], ...] = (
     undecided.MeetingOnOtherMatter,
     pay.PayAboveTable,
     overpaid.ProjectOverpaid,
-    overpaid.DividendDiffers,
-    overpaid.DebtDiffers,
+    dividends.DividendDiffers,
+    debts.DebtDiffers,
     BalanceNotCarried,
     #
     # Money outside the books.

@@ -6,15 +6,16 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, partial
 from math import inf
 from operator import attrgetter
 
-from generator._internal.checks.books.links import links_of
+from generator._internal.checks.books.links import links_of, stated_cell
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum
 from generator._internal.checks.books.things import UNSPECIFIED, Thing
 from generator._internal.checks.books.village_books import Books, months_between
+from generator._internal.checks.books.wording import are_alike
 from generator._internal.model.table import ZERO
 
 # How much of each entry is counted.
@@ -123,7 +124,6 @@ class _Sharing:
     def _draw_on_pool(self, kind: Kind) -> None:
         side = self._books.incomes if kind.is_income else self._books.payments
         pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
-        pool.sort(key=lambda entry: bool(self._links[entry].things))
         short = [one for one in self._short if one.stated.kind == kind]
         # If one row lacks just what the table lacks, it is likely the one.
         lacking = sum(one.missing for one in short) - sum(map(self._left, pool))
@@ -131,9 +131,13 @@ class _Sharing:
         for fits in (self._is_in_time, self._is_near):
             for one in (one for one in short if one.missing):
                 pool = [entry for entry in pool if self._left(entry)]
-                self._take(
-                    one, (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e)), one.pooled
-                )
+                free = (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e))
+                self._take(one, sorted(free, key=partial(self._remoteness, one)), one.pooled)
+
+    def _remoteness(self, one: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
+        """Return the key that puts a sum's likeliest entries first, so that the clerk is shown those."""
+        is_like = are_alike(one.stated.row.role("lead"), entry.summary)
+        return bool(self._links[entry].things), not is_like, entry.amount > one.missing, -entry.amount
 
     @cached_property
     def _running_costs(self) -> set[LedgerEntry]:
@@ -172,8 +176,15 @@ class _Sharing:
     def _leave_surplus(self) -> None:
         for one in self.sums:
             for entry in self._own[one]:
-                if self._left(entry) and self._is_in_time(one.stated, entry):
+                if self._left(entry) and self._is_in_time(one.stated, entry) and self._is_surplus(one, entry):
                     one.surplus[entry], self._used[entry] = self._left(entry), entry.amount
+
+    def _is_surplus(self, one: BookedSum, entry: LedgerEntry) -> bool:
+        """Return whether more than a name says that unneeded money is of a sum: a link, category or twin."""
+        link = self._links[entry]
+        if link.stated_things:
+            return link.category not in _BESIDE
+        return self._fits(one.stated.kind, entry) or entry.amount in (one.linked | one.guessed).values()
 
     def _counts(self, kind: Kind, entry: LedgerEntry) -> bool:
         """Return whether a thing's entry is its money: a contract's deposit is no rent."""
@@ -204,18 +215,23 @@ class _Sharing:
 
     def _is_in_time(self, stated: TableSum, entry: LedgerEntry) -> bool:
         """Return whether an entry is for the sum's time: rent and dividends by their period, else by day."""
-        period, own = (
-            self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None,
-            stated.row.resource.period,
-        )
+        period = self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None
+        own = stated.row.resource.period
         if period is None:
             return stated.start <= entry.day <= stated.end
         return period.start <= own.end and own.start <= period.end
 
     def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:
-        rent = stated.row.number("年租金")
-        is_ahead = bool(rent and entry.day < stated.start and entry.amount >= 2 * rent)
-        return is_ahead or stated.is_near(entry.day) or self._is_in_time(stated, entry)
+        if self._is_in_time(stated, entry):
+            return True
+        if rent := stated.row.number("年租金"):
+            if entry.day < stated.start and entry.amount >= 2 * rent:
+                return True
+            # Rent that is stated to be another year's is no part of one calendar year's.
+            is_one_year = stated.amount <= rent and (stated.row.day("开始日") or stated.start).month == 1
+            if is_one_year and stated_cell(self._books, entry, "for_period"):
+                return False
+        return stated.is_near(entry.day)
 
 
 def _stated_entries(books: Books) -> defaultdict[Thing, list[LedgerEntry]]:

@@ -89,6 +89,9 @@ class Link:
         has_party = len(party) > 1 and (
             party in entry.summary or bool(payee and same_party(thing.party, payee))
         )
+        # A dividend is seldom called by its plan's name; the category and the year tell it.
+        if thing.item == "distribution" and self.category == "分红":
+            share = float(entry.day.year == thing.row.resource.period.end.year + 1) or _NAMED
         signs = (3 * share * (share >= _NAMED), 2 * has_party, abs(entry.amount) in thing.sums)
         # Words of another category, such as a loan's interest, give way only to the amount and a name.
         is_usual = thing.is_booked_as(entry, self.nature or self.category)

@@ -144,7 +144,7 @@ def _compensation(books: Books) -> Iterator[TableSum]:
     projects: dict[tuple[str, str], list[TableSum]] = {}
     for row in _first_listed(books, "land_compensation", ("主体", "项目", "补偿种类", "收到", "集体留用")):
         one = _of_period(books, row, "集体留用", COMPENSATION)
-        one = replace(one, since=one.start - _MONTH, end=one.end + 2 * _MONTH, leeway=_YEAR / 2)
+        one = replace(one, start=one.start - 5 * _MONTH, since=one.start - _MONTH, end=one.end + 2 * _MONTH)
         projects.setdefault((row.resource.path, row.role("lead")), []).append(one)
     for own in projects.values():
         # One transfer commonly pays all kinds of a project's compensation.

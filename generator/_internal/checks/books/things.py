@@ -75,6 +75,8 @@ class Thing:
     def is_booked_as(self, entry: LedgerEntry, category: str) -> bool:
         """Return whether its money is booked on the side of ``entry`` under a category or a nature."""
         usual = _BOOKED_AS.get((self.item, entry.is_income))
+        if self.item == "debts" and self.row.text("种类") == "借款":
+            usual = (Nature.BORROWED, Nature.REPAID)
         return usual is not None and (category in usual or category in UNSPECIFIED)
 
 

@@ -1,0 +1,100 @@
+"""Contracts far below the price of like things."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator._internal.audit.flags.flagged_rows import without_officers
+from generator._internal.audit.flags.land.leases import is_decided, names_unseen_meeting
+from generator._internal.audit.flags.land.unit_prices import Priced, median_without, unit_prices
+from generator._internal.audit.flags.red_flag import CountyRedFlag
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.figures import money
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import N_, _
+from generator._internal.model.flag import Flag, NotCompared
+
+
+class Rents(NamedTuple):
+    """A village's ``prices`` of one kind and unit, ascending, and price, quantity and flag of the lowest."""
+
+    kind: tuple[str, str]
+    prices: list[Decimal]
+    drafts: list[tuple[Decimal, Decimal, Flag]]
+
+
+class LowRent(CountyRedFlag[Rents]):
+    """Something is let for under half the price of like things, in its village or else in the county."""
+
+    name = "low-rent"
+    kind = N_("低价出租")
+    title = N_("租金比同类的低很多")
+    question = N_("为什么比同类的便宜这么多？有没有公开竞价？")
+    rule = N_(
+        "单价不到种类、计量单位都相同的合同的中位数的 {percent}%，又没有通过它的会议。"
+        "先和本村的比（至少另有 {in_village} 份），每类最便宜的 {cheapest} 份再和全县别的村比"
+        "（至少 {in_county} 份）。金额是照中位数算一年少收的钱。"
+    )
+    why = N_("低价租给熟人，差价就是集体少收的钱，账上却看不出错。")
+    innocent = N_("位置差，或者由承租人出钱修。")
+    look_at = N_("到现场和同类的比一比，问承租人实际交多少、有没有转租。")
+    needs = ("contracts",)
+    also_reads = ("meeting", "resources")
+    reads_parties = False
+
+    percent: int = 50
+    in_village: int = 2
+    in_county: int = 3
+    cheapest: int = 8
+
+    def find(self, books: Books) -> Iterator[Flag | NotCompared]:
+        """Yield a flag for each contract that is cheap within its village."""
+        said = _("单价一年 {price} 元，本村同类合同的中位数是 {usual} 元。")
+        for priced in books.once(unit_prices).values():
+            for one, usual in self._undecided(books, priced):
+                if self._is_low(one.price, usual):
+                    flag = _worded(self.flag([one.lease.row], None, ""), said, one.price, one.quantity, usual)
+                    is_unseen = names_unseen_meeting(books, one.lease)
+                    yield self.gap([one.lease.row], flag.amount, flag.message) if is_unseen else flag
+
+    def facts(self, books: Books) -> Iterator[Rents]:
+        """Yield the village's prices of each kind."""
+        for kind, priced in books.once(unit_prices).items():
+            rest = [
+                one for one, usual in self._undecided(books, priced) if not self._is_low(one.price, usual)
+            ]
+            drafts = [
+                (one.price, one.quantity, without_officers(self.flag([one.lease.row], None, ""), books))
+                for one in rest[: self.cheapest]
+                if not names_unseen_meeting(books, one.lease)
+            ]
+            yield Rents(kind, [one.price for one in priced], drafts)
+
+    def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag]:
+        """Yield a flag for each contract that is cheap beside those of the other villages."""
+        said = _("单价一年 {price} 元，全县别的村同类合同的中位数是 {usual} 元。")
+        county: dict[tuple[str, str], list[Decimal]] = {}
+        for price, kind in sorted((price, fact.kind) for fact in facts for price in fact.prices):
+            county.setdefault(kind, []).append(price)
+        for fact in facts:
+            usual = median_without(county[fact.kind], fact.prices, least=self.in_county)
+            for price, quantity, draft in fact.drafts:
+                if self._is_low(price, usual):
+                    yield _worded(draft, said, price, quantity, usual)
+
+    def _undecided(self, books: Books, priced: Sequence[Priced]) -> Iterator[tuple[Priced, Decimal]]:
+        prices = [one.price for one in priced]
+        for one in priced:
+            if not is_decided(books, one.lease):
+                yield one, median_without(prices, [one.price], least=self.in_village)
+
+    def _is_low(self, price: Decimal, usual: Decimal) -> bool:
+        return price * 100 < usual * self.percent
+
+
+def _worded(draft: Flag, said: str, price: Decimal, quantity: Decimal, usual: Decimal) -> Flag:
+    message = said.format(price=money(round(price, 2)), usual=money(round(usual, 2)))
+    return replace(draft, amount=round((usual - price) * quantity, 2), message=message, is_estimate=True)

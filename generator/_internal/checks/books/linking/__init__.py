@@ -1,1 +1,0 @@
-"""Links the sums that tables state with the ledger's entries."""
