@@ -149,3 +149,8 @@ def test_a_plain_planting_is_flagged(tmp_path, county, name, files):
 
     assert not own.failures
     assert name in [one for flag in flags for one in (flag.name, *flag.joined)]
+
+
+@pytest.mark.parametrize(("name", "files"), GAPS)
+def test_a_planting_that_only_lacks_a_link_is_a_gap(tmp_path, name, files):
+    assert name in [one.name for one in village_flags(village(tmp_path, files)).gaps]

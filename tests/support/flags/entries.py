@@ -5,6 +5,7 @@ from __future__ import annotations
 from generator._internal.model.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties
+from tests.support.flags.registers import meeting
 
 
 def booked(root, files, *entries):
@@ -44,3 +45,21 @@ def cash(until):
         "002,2026-03-03,,收承包费,村集体,现金,发包收入,12000,,12100,\n"
         f"003,2026-03-{until:02},,发敬老金,村集体,现金,福利慰问,,12000,100,\n"
     }
+
+
+def outcomes(red_flag, root, files):
+    """Return the flags and gaps in ``files`` with their amounts: "flag 1200, gap 300"."""
+    private = {name: text for name, text in files.items() if ".parties" in name}
+    books = books_of(root, {name: files[name] for name in files if name not in private}, private=private)
+    found = (one for one in red_flag.find(books) if isinstance(one, Flag) or one.gap)
+    return ", ".join(f"{'flag' if isinstance(one, Flag) else 'gap'} {one.amount:.0f}" for one in found)
+
+
+def decided(day, *decisions):
+    """Return a meeting on street lamps that passed. A decision is 结果,关联,金额."""
+    [(name, text)] = meeting(day, "安装路灯", "见决定。").items()
+    lines = (
+        '  - {{事项: 安装路灯, 结果: {}, 关联: "{}", 金额: "{}"}}\n'.format(*one.split(","))
+        for one in decisions
+    )
+    return {name: text + "决定:\n" + "".join(lines)}

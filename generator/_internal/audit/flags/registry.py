@@ -32,9 +32,11 @@ from generator._internal.audit.flags.officers.own_interest import (
 )
 from generator._internal.audit.flags.officers.taken_money import HandlerApproves, OfficerDebtor
 from generator._internal.audit.flags.payments.cash import CashAboveLimit
+from generator._internal.audit.flags.payments.festival_payouts import FestivalPayouts
+from generator._internal.audit.flags.payments.no_receipt import NoReceipt
 from generator._internal.audit.flags.payments.open_advances import OpenAdvance
-from generator._internal.audit.flags.payments.perks import FestivalPayouts, Hospitality
-from generator._internal.audit.flags.payments.receipts import NoReceipt, ReceiptTwice
+from generator._internal.audit.flags.payments.perks import Hospitality
+from generator._internal.audit.flags.payments.receipts import ReceiptTwice
 from generator._internal.audit.flags.payments.repeats import PaidAgain, PaidTwice
 from generator._internal.audit.flags.payments.returned_payments import PaidAndReturned
 from generator._internal.audit.flags.payments.round_sums import RoundSum

@@ -6,7 +6,7 @@ What a field states is never overruled. Public pages use no guess.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from typing import cast
 
@@ -194,7 +194,28 @@ def same_matter(first: LedgerEntry, second: LedgerEntry) -> bool:
 
 def says(entry: LedgerEntry, words: str) -> bool:
     """Return whether the summary has a word of the list called ``words``."""
-    return any(word in entry.summary for word in _word_lists()[words])
+    return bool(words_in(entry.summary, words))
+
+
+def words_said(entry: LedgerEntry, words: str) -> Sequence[str]:
+    """Return those of the list called ``words`` that the summary has."""
+    return words_in(entry.summary, words)
+
+
+@lru_cache(maxsize=8_192)
+def words_in(text: str, words: str) -> Sequence[str]:
+    """Return those of the list called ``words`` that a name or caption has, and not inside a longer word."""
+    text, lists = wording.plain(text), _word_lists()
+    found = [word for word in lists[words] if word in text]
+    for longer in lists.get(f"not_{words}", ()) if found else ():
+        text = text.replace(longer, "/")
+    return tuple(word for word in found if word in text)
+
+
+def is_about(entry: LedgerEntry, meeting: Meeting) -> bool:
+    """Return whether the minutes have a word of the summary's matter."""
+    texts = (meeting.title, meeting.text, *(one.matter for one in meeting.decisions))
+    return any(pair in text for pair in wording.pairs_of(matter_of(entry)) for text in texts)
 
 
 @cache

@@ -6,8 +6,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal
 
-from generator._internal.audit.flags.evidence.captions import may_be_bill
 from generator._internal.audit.flags.evidence.invoice_cover import Limits, overpaid, sharing
+from generator._internal.audit.flags.evidence.packed_rows import Use
+from generator._internal.checks.books.links import words_in
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.receipt_checks import receipts_of
@@ -23,6 +24,11 @@ class Invoiced:
     entry: LedgerEntry
     invoices: tuple[Invoice, ...]
     unread: tuple[Receipt, ...]
+
+    @property
+    def use(self) -> Use:
+        """Return its row, day and amount."""
+        return Use(self.entry.row, self.entry.day, self.entry.amount, self.entry)
 
     @property
     def limits(self) -> Limits:
@@ -42,7 +48,12 @@ def is_counted(books: Books, digest: str) -> bool:
 
 def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
     """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
-    return any(may_be_bill(one.caption) or one.sha256 in books.once(read_invoices) for one in receipts)
+    return any(
+        one.sha256 in books.once(read_invoices)
+        or words_in(one.caption, "bill")
+        or not (words_in(one.caption, "standing_paper") or words_in(one.caption, "other_paper"))
+        for one in receipts
+    )
 
 
 def with_receipts(books: Books) -> list[Invoiced]:

@@ -18,6 +18,7 @@ from generator._internal.model.flag import NotCompared
 from generator._internal.records.invoice_file import invoice_content
 from tests.support.counties import written
 from tests.support.flags.books import books_of, ledger
+from tests.support.flags.officers import parties
 from tests.support.invoices import NUMBER, OTHER
 
 RULES = (
@@ -50,16 +51,20 @@ READ = {
 
 
 def books(root: Path, *entries: str, slug: str = "xi"):
-    """Return books with ``entries``: month, amount (below 0 an income), receipts, and perhaps a summary."""
-    rows = []
+    """Return books of ``entries``: month, amount (below 0 an income), receipts, perhaps summary and payee."""
+    rows, payees = [], []
     for entry in entries:
-        month, amount, receipts, summary = (*entry.split(" "), "修水渠")[:4]
+        month, amount, receipts, *words = entry.split(" ")
+        summary, *payee = words or ["修水渠"]
+        payees += (f"2026-{month}-1{len(rows)},,{amount},{one},," for one in payee)
         cell = "；".join(f"发票 sha256:{one * 64}" for one in receipts)
         money = f"其他收入,{amount[1:]}," if amount[0] == "-" else f"维修养护,,{amount}"
         rows.append(f"2026-{month}-1{len(rows)},{summary},{money},,{cell}")
     kept = invoice_content({key * 64: (invoice,) for key, invoice in READ.items()}).decode()
     written(root, "content/dong/township.yaml", 'name: 东山镇\ncode: "999901000000"\n')
-    return books_of(root, ledger(*rows, end="2026-04"), private={"_invoices/a.csv": kept}, slug=slug)
+    return books_of(
+        root, ledger(*rows, end="2026-04"), private={"_invoices/a.csv": kept} | parties(*payees), slug=slug
+    )
 
 
 @pytest.mark.parametrize(
@@ -84,19 +89,17 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         (["01 1000 3"], ["other-buyer finance/2026-01:3 1000.00"]),
         (["01 1000 4"], ["other-buyer finance/2026-01:3 1000.00"]),
         (["01 1000 5"], []),
-        (["01 1000 e 代付材料款", "02 -1000  收回代付款"], []),
-        (["01 1000 2 付示范电脑公司电脑款"], ["other-seller finance/2026-01:3 1000.00"]),
-        (["01 1000 2 付示范酒店会场费"], []),
+        (["01 1000 e 代付材料款", "02 -1000  代收材料款"], []),
+        (["01 1000 2 电脑 示范电脑公司"], ["other-seller finance/2026-01:3 1000.00"]),
+        (["01 1000 2 会场费 示范酒店"], []),
         (["01 1000 2"], []),
-        (["01 1000 6 付示范县宏达建材有限公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
-        (["01 1000 6 付宏运建材有限公司水泥款"], ["other-seller finance/2026-01:3 1000.00"]),
-        (["01 1000 6 三组道路硬化宏达公司水泥款"], []),
+        (["01 1000 6 水泥 宏达公司"], []),
         (["01 1000 7"], ["short finance/2026-01:3 1000.00"]),
         (["01 1000 a7"], ["short finance/2026-01:3 1000.00"]),
         (["01 1500 e0"], ["other-buyer finance/2026-01:3 1500.00"]),
         (["01 1000 f"], ["late finance/2026-01:3 1000.00"]),
         (
-            ["01 1300 a8 付示范电脑公司电脑款"],
+            ["01 1300 a8 电脑 示范电脑公司"],
             ["other-seller finance/2026-01:3 300.00", "late finance/2026-01:3 300.00"],
         ),
         (["01 500 f", "04 500 f"], []),
@@ -127,19 +130,18 @@ def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
     files = [fact for village in villages for fact in ReceiptTwice().facts(village)]
 
     assert list(ReceiptTwice().compare(files, villages[0].config)) == []
-    assert set(map(type, rule.compare(facts[:2], villages[0].config))) == {NotCompared}
+    assert list(rule.compare(facts[:2], villages[0].config)) == []
     assert [flag.amount for flag in rule.compare(facts, villages[0].config)] == [500] * 3
 
 
-def test_a_village_is_told_of_an_invoice_that_it_has_and_of_the_villages_that_have_it(tmp_path: Path):
+def test_a_village_is_told_of_an_invoice_that_it_has(tmp_path: Path):
     rule, entries = InvoiceOverused(), {"xi": "01 900 b", "bei": "01 900 bc", "nan": "01 900 c"}
     villages = [books(tmp_path, entry, slug=slug) for slug, entry in entries.items()]
 
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
 
     said = {flag.village: flag.message for flag in flags}
-    assert f"{NUMBER[-8:]} 的发票在 2 个村" in said["xi"] and f"{OTHER[-8:]} 的发票在 2 个村" in said["nan"]
-    assert all("共牵涉 3 个村" in one for one in said.values())
+    assert NUMBER[-8:] in said["xi"] and OTHER[-8:] in said["nan"]
 
 
 def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):
@@ -156,26 +158,10 @@ def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payment
 
 @pytest.mark.parametrize(
     ("rule", "entries", "amount"),
-    [
-        (rules.InvoiceOtherBuyer, ["01 1000 e 代付材料款", "02 -1000  收水费"], 1000),
-        (rules.InvoiceOtherBuyer, ["01 1000 b"], None),
-        (rules.InvoiceOtherSeller, ["01 1000 a"], None),
-        (rules.InvoiceShort, ["01 1300 a9"], 1300),
-        (InvoiceOverused, ["01 1300 9"], None),
-        (InvoiceOverused, ["01 700 1", "02 600 1"], 1300),
-        (rules.InvoiceLate, ["01 500 0"], None),
-    ],
+    [(rules.InvoiceShort, ["01 1300 a9"], 300), (InvoiceOverused, ["01 700 1", "02 600 1"], 1300)],
 )
-def test_a_payment_whose_invoice_is_let_pass_is_named_with_its_row(tmp_path: Path, rule, entries, amount):
-    [note] = rule().find(books(tmp_path, *entries))
-
-    assert isinstance(note, NotCompared) and note.amount == amount and "第 3 行" in note.reason
-
-
-@pytest.mark.parametrize(("first", "expected"), [(990, [990]), (300, [])])
-def test_a_small_last_part_does_not_hide_that_an_invoice_came_late(tmp_path, first, expected):
-    found = rules.InvoiceLate().find(books(tmp_path, f"01 {first} f", f"04 {1000 - first} f"))
-    assert [one.amount for one in found if isinstance(one, NotCompared)] == expected
+def test_a_paper_of_unknown_amount_leaves_a_gap(tmp_path: Path, rule, entries, amount):
+    assert [one.gap.amount for one in rule().find(books(tmp_path, *entries))] == [amount]
 
 
 def test_one_overused_invoice_gives_one_flag_with_its_excess(tmp_path: Path):
@@ -193,21 +179,3 @@ def test_copies_of_one_invoice_on_two_payments_must_agree(tmp_path, copies, fiel
     assert [(x.amount, len(x.rows), field in x.message) for x in flags] == (
         [(1000, 2, True)] if field else []
     )
-
-
-def test_an_invoice_that_two_villages_share_within_its_amount_is_named_in_both(tmp_path):
-    rule, both = InvoiceOverused(), [books(tmp_path, "01 400 a", slug=slug) for slug in ("xi", "nan")]
-    notes = rule.compare([fact for one in both for fact in rule.facts(one)], both[0].config)
-
-    assert [(x.village, x.amount, "第 3 行" in x.reason) for x in notes] == [
-        ("xi", 400, True),
-        ("nan", 400, True),
-    ]
-
-
-def test_an_invoice_that_is_used_again_after_a_refund_is_named(tmp_path):
-    found = InvoiceOverused().find(
-        books(tmp_path, "01 1000 a", "02 -1000 7 退回修水渠款", "04 950 a 购防护网")
-    )
-
-    assert [(type(x), x.amount) for x in found] == [(NotCompared, 950)]

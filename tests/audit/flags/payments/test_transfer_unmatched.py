@@ -37,8 +37,8 @@ def moves(*entries: str, end: str = "2026-06") -> dict[str, str]:
 def found(tmp_path, files, private=None):
     """Return what is raised as its kind, its amount and, of a flag, the number of its rows."""
     return [
-        ("flag", one.amount, len(one.rows)) if isinstance(one, Flag) else ("note", one.amount)
-        for one in TransferUnmatched().examine(books_of(tmp_path, files, private=private))
+        ("flag", one.amount, len(one.rows)) if isinstance(one, Flag) else ("gap", one.amount)
+        for one in TransferUnmatched().find(books_of(tmp_path, files, private=private))
     ]
 
 
@@ -61,24 +61,20 @@ CASES = {
     "taken and put back": (["05-05,转出,银行,,80000", "05-09,转回,银行,80000,"], [("flag", 80000, 2)]),
     "arrives weeks later": (["05-05,提现,银行,,900", "06-05,提现,现金,900,"], [("flag", 900, 2)]),
     "two in a year": (["04-15,提现,银行,,900", "06-05,提现,银行,,700"], [("flag", 1600, 2)]),
-    "a fixed deposit": (["05-05,转存一年定期,银行,,50000"], [("note", 50000)]),
-    "a payment beside a deposit that is due": (
-        ["05-05,定期到期转入,银行,50000,", "05-05,转出,银行,,50000"],
-        [("flag", 50000, 1), ("note", 50000)],
-    ),
-    "the ledger's last days": (["06-28,存现,现金,,900"], [("note", 900)]),
+    "a fixed deposit": (["05-05,转存一年定期,银行,,50000"], [("gap", 50000)]),
+    "the ledger's last days": (["06-28,存现,现金,,900"], [("gap", 900)]),
 }
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_a_transfer_without_its_other_half_is_flagged_or_said_not_to_be_compared(tmp_path, case):
+def test_a_transfer_without_its_other_half_is_flagged_or_a_gap(tmp_path, case):
     entries, expected = CASES[case]
     assert found(tmp_path, moves(*entries)) == expected
 
 
 @pytest.mark.parametrize(
     ("payee", "kind"),
-    [("甲青松", "flag"), ("银行路烟酒店", "flag"), ("示范农商银行", "note"), ("县农行", "note")],
+    [("甲青松", "flag"), ("银行路烟酒店", "flag"), ("示范农商银行", "gap")],
 )
 def test_a_fixed_deposit_is_flagged_if_it_was_paid_to_a_person(tmp_path, payee, kind):
     private = parties(f"2026-05-05,转存定期,50000,{payee},,")

@@ -1,0 +1,32 @@
+"""A large payment needs a meeting with room for it."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.audit.flags.meetings.undecided import NoMeetingNamed
+from tests.support.flags.entries import outcomes, paid
+from tests.support.flags.money_tables import loan
+from tests.support.flags.registers import meeting
+
+LAMPS = meeting("2026-02-10", "安装路灯", "同意安装路灯，不超过 15000 元。")
+SMALL = "03-05,购办公家具,办公费,12600"
+CASES = {
+    "the example": (LAMPS | paid("03-05,购办公家具,办公费,28600"), "flag 28600"),
+    "called wages": (LAMPS | paid("03-05,付修田坎工资,维修养护,28600"), "flag 28600"),
+    "the meeting has room": (LAMPS | paid(SMALL), "gap 12600"),
+    "its sum is used up": (LAMPS | paid(SMALL, "03-01,路灯,公益事业,15000,,,,2026-02-10"), "flag 12600"),
+    "only a ledger": (paid(SMALL), "gap 12600"),
+    "month after month": (LAMPS | paid(*(f"0{n}-05,服务费,其他支出,20000" for n in (1, 2, 3))), "gap 60000"),
+    "a listed debt": (
+        LAMPS | paid("03-05,本金,归还借款,20000,,,往来 Z01") | {"debts/2026Q1.csv": loan(0, 20000)},
+        "",
+    ),
+    "passed on": (LAMPS | paid("03-01,医保,代收代付,+28600", "03-05,医保,代收代付,28600"), ""),
+    "more than came in": (LAMPS | paid("03-01,医保,代收代付,+600", "03-05,医保,代收代付,28600"), "gap 28600"),
+}
+
+
+@pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
+def test_a_large_payment_needs_a_meeting_with_room_for_it(tmp_path, files, expected):
+    assert outcomes(NoMeetingNamed(), tmp_path, files) == expected
