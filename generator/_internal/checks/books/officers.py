@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import party_of
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.formats.cells.simplified import simplified
@@ -20,7 +21,12 @@ ROSTER, SUPERVISORS, ELECTION = "roster", "supervision_committee", "election"
 OFFICER_ITEMS = (ROSTER, SUPERVISORS, ELECTION)
 SUPERVISION = "监督委员会"
 _HEAD = ("主任", "村主任", "村委会主任", "居委会主任")
-_TITLE = lazy_regex("主任|书记|支书|会计|出纳|文书|组长|委员|理事长")
+_TITLE = lazy_regex(
+    "村?(?:委会|党?总?支部|党总支|监委会?|妇女|妇联|合作社)?副?兼?"
+    "(主任|村长|书记|支书|会计|出纳|文书|报账员|组长|理事长|委员)"
+)
+_SPOKEN = {"村长": "主任", "支书": "书记"}
+_YEAR = timedelta(366)
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.
 _BEFORE = lazy_regex(
@@ -77,7 +83,7 @@ def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
         officers = [
             officer
             for title in dict.fromkeys(titles)
-            for officer in holders_of(books, title)
+            for officer in _holders_of(books, title)
             if _stands_alone(officer.name[0] + title, joined)
             or (f"副{title}" in officer.post and _stands_alone(f"{officer.name[0]}副{title}", joined))
         ]
@@ -92,9 +98,43 @@ def may_be_in_office(books: Books, text: str, day: date) -> bool:
     )
 
 
-def holders_of(books: Books, title: str) -> list[Officer]:
+def officer_in(books: Books, text: str, day: date, *, ahead: timedelta = _YEAR) -> Officer | None:
+    """Return the officer of ``day`` whose name stands in ``text``, or whose title it is.
+
+    Where no record reaches back to that day, one who took office at most so far ``ahead`` counts.
+    """
+    named = officers_named(books, text, None) or _titled(books, text)
+    serving = (one for one in named if one.serves(day) or one.is_disputed(day))
+    known = {one.body for one in officers_of(books) if one.start <= day} if named else ()
+    early = (one for one in named if one.body not in known and one.start - day <= ahead)
+    return next(serving, None) or next(early, None)
+
+
+def persons_in(books: Books, cell: str, day: date) -> set[str]:
+    """Return the names in a cell of signatures; 赵主任 stands for the one officer who is called so."""
+    persons = set()
+    for name in filter(None, map(party_of, re.split("[、，,；;/／]", cell))):
+        if len(bare := _TITLE.sub("", name)) > 1:
+            persons |= {one.name for one in officers_named(books, bare, None)} or {bare}
+            continue
+        serving = [one for one in _titled(books, name.removeprefix(bare)) if one.serves(day)]
+        holders = {one.name for one in serving if one.name.startswith(bare)}
+        persons |= holders if len(holders) == 1 else {name}
+    return persons
+
+
+def _titled(books: Books, text: str) -> list[Officer]:
+    """Return the posts of which all of ``text`` is the title; 主任 is no deputy and no supervisor."""
+    title = _TITLE.fullmatch(text)
+    holders = _holders_of(books, title[1]) if title else []
+    return [
+        one for one in holders if all((word in one.body + one.post) == (word in text) for word in "副监妇")
+    ]
+
+
+def _holders_of(books: Books, title: str) -> list[Officer]:
     """Return the posts whose holders are addressed by ``title``; a deputy is, too."""
-    return [officer for officer in officers_of(books) if title.replace("支书", "书记") in officer.post]
+    return [officer for officer in officers_of(books) if _SPOKEN.get(title, title) in officer.post]
 
 
 def _names(books: Books) -> set[str]:
@@ -123,14 +163,14 @@ def _officers(books: Books) -> list[Officer]:
             for o in found
         ]
     # A masked name, such as 王某某 or 王*, is that of too many.
-    return [o for o in found if len(o.name) > 1 and not re.search("[*×]|某$", o.name)]
+    return [o for o in found if len(o.name) > 1 and o.name[-1] != "某" and set(o.name).isdisjoint("*×")]
 
 
 def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_general: bool) -> Officer:
     """Return the post as ended by an election; only a general one shows who left, but for the head."""
     day = winners[0].start
     is_head = officer.post in _HEAD and any(one.post in _HEAD for one in winners)
-    is_seat = is_head or (is_general and re.search("主任|委员", officer.post))
+    is_seat = is_head or (is_general and ("主任" in officer.post or "委员" in officer.post))
     if not (is_seat and officer.body.endswith("民委员会") and officer.start < day <= officer.end):
         return officer
     # A roster that was published later knows of the election.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.checks.books.fitted_parties import FittedParties, fitted_parties
-from generator._internal.checks.books.officers import officers_named
+from generator._internal.checks.books.officers import Officer, officer_in
 from generator._internal.checks.books.phrases.own_bodies import (
     is_of_other_kind,
     is_own_body,
@@ -17,21 +17,9 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Package
-from generator._internal.model.surnames import SURNAMES
 from generator._internal.model.village import Township
 from generator._internal.records.party_file import NOBODY, Parties
 from generator._internal.records.village_file import read_township
-from generator._internal.system.lazy_regex import lazy_regex
-
-_HANDLES, _APPROVES = "经[手办]", "(?:审批|批准|签批)"
-# 经手人：甲青松, 经手人、审批人：甲青松, or 甲青松经办.
-_HANDLER, _APPROVER = (
-    lazy_regex(
-        rf"{verb}(?:人?[、及和兼]?{_APPROVES})?(?:人?\s*[:：]|人)\s*((?:(?!{_HANDLES}|{_APPROVES})[\w、])+)"
-        rf"|(?<![\w:：])[由经]?(\w{{2,4}}?)(?:{_HANDLES}[并兼、]?)?{verb}(?![人:：])"
-    )
-    for verb in (_HANDLES, _APPROVES)
-)
 
 
 def party_findings(package: Package) -> Iterator[Finding]:
@@ -57,25 +45,9 @@ def parties_of(books: Books, entry: LedgerEntry) -> Parties:
     return fitted.by_row.get(entry.row.index, NOBODY) if fitted else NOBODY
 
 
-def signers_of(books: Books, entry: LedgerEntry) -> tuple[str, str]:
-    """Return handler and approver; where one is not kept beside the row, as its remark names him."""
-    _payee, handler, approver = parties_of(books, entry)
-    if entry.remark:
-        handler = handler or _names(books, _HANDLER.findall(entry.remark))
-        approver = approver or _names(books, _APPROVER.findall(entry.remark))
-    return handler, approver
-
-
-def _names(books: Books, found: list[tuple[str, str]]) -> str:
-    """Return the words after a label, and those before a verb that may be a person's name or post."""
-    return "、".join(
-        after or before
-        for after, before in found
-        if after
-        or before[0] in SURNAMES
-        or before.endswith(("主任", "书记"))
-        or officers_named(books, before, None)
-    )
+def officer_behind(books: Books, entry: LedgerEntry) -> Officer | None:
+    """Return the officer whom the payee names; where none is kept, one whose name stands in the summary."""
+    return officer_in(books, parties_of(books, entry).payee or entry.summary, entry.day)
 
 
 def is_ours(books: Books, name: str) -> bool:

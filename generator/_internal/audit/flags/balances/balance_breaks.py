@@ -8,15 +8,12 @@ from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import carried_flows
-from generator._internal.checks.books.newest_rows import current_rows, newest_rows
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.books.wording import party_of
 from generator._internal.checks.figures import money
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
 
 # The tables of money on which ``check`` reports a broken chain of balances.
 CARRIED = ("debts", "special_funds", "donations", "relief_funds", "operating_funds", "assist_government")
@@ -64,59 +61,27 @@ def dropped(books: Books) -> Iterator[Dropped]:
 def is_same_balance(first: Row, second: Row) -> bool:
     """Return whether two rows have one matter and, where tables name it, one party."""
     return first.role("lead") == second.role("lead") and (
-        not first.text("对方") or has_party_of(first, second)
+        not first.text("对方") or _has_party_of(first, second)
     )
 
 
-def has_party_of(first: Row, second: Row) -> bool:
+def _has_party_of(first: Row, second: Row) -> bool:
     """Return whether two rows name the same creditor or debtor."""
     ours, theirs = first.text("对方"), second.text("对方")
     return bool(ours and theirs) and (ours == theirs or same_party(ours, theirs))
 
 
-def handed_over(books: Books) -> Iterator[tuple[Row, Decimal]]:
-    """Yield each debt that opens with a balance which the table before has only under other parties."""
-    for before, after in _neighbours(books, "debts"):
-        closed: dict[Decimal | None, list[Row]] = {}
-        for row in before:
-            closed.setdefault(row.number("期末余额"), []).append(row)
-        for row in after:
-            opening = row.number("期初余额")
-            if opening and opening in closed and not any(has_party_of(row, one) for one in closed[opening]):
-                yield row, opening
-
-
-def twin_debts(books: Books) -> Iterator[tuple[list[Row], Decimal]]:
-    """Yield the rows of one table that are alike in party, matter and sum, in the first that has them."""
-    tables: dict[tuple[object, ...], dict[str, list[Row]]] = {}
-    for row in books.rows("debts"):
-        key = row.text("主体"), party_of(row.text("对方")), row.role("lead")
-        tables.setdefault(key, {}).setdefault(row.resource.path, []).append(row)
-    for own in tables.values():
-        alike: dict[tuple[str, Decimal], list[Row]] = {}
-        for row in (row for rows in own.values() for row in rows):
-            owed = (row.number("期初余额") or ZERO) + (row.number("本期增加") or ZERO)
-            alike.setdefault((row.resource.path, owed), []).append(row)
-        twins = ((rows, owed * (len(rows) - 1)) for (_path, owed), rows in alike.items() if owed and rows[1:])
-        if first := next(twins, None):
-            yield first
-
-
-def dropped_projects(books: Books) -> Iterator[tuple[Row, Decimal]]:
-    """Yield each project that the newest table lacks, with what was not paid of its price."""
-    current = {row.resource.period for row in current_rows(books, "projects")}
-    for row in newest_rows(books, "projects") if current else ():
-        if row.resource.period not in current:
-            yield row, (row.number("结算价") or row.number("合同价") or ZERO) - (row.number("已付") or ZERO)
-
-
-def late_projects(books: Books) -> Iterator[tuple[Row, Decimal]]:
-    """Yield each project that began in the period of a table which lacks it, with what it was paid."""
-    for before, after in _neighbours(books, "projects"):
-        keys = {row.text(column) for row in before for column in ("项目号", "项目")}
-        for row in (one for one in after if keys.isdisjoint(map(one.text, ("项目号", "项目")))):
-            if (begun := row.day("开工日")) and begun <= before[0].resource.period.end:
-                yield row, row.number("已付") or ZERO
+def goes_on(books: Books, gone: Dropped) -> bool:
+    """Return whether a later table has the balance after all, if only under its party and sum."""
+    row = gone.row
+    items = ("debts", "receivables") if row.text("对方") else (row.resource.item.name,)
+    return any(
+        is_same_balance(row, one)
+        or (_has_party_of(row, one) and gone.balance in map(one.number, ("期初余额", "应收", "尚欠")))
+        for item in items
+        for one in books.rows(item)
+        if one.resource.period.end > row.resource.period.end
+    )
 
 
 def _neighbours(books: Books, item: str) -> Iterator[tuple[Sequence[Row], Sequence[Row]]]:

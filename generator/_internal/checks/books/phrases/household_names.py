@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from generator._internal.checks.books.wording import party_of, plain
+from generator._internal.checks.books.wording import in_figures, party_of, plain
 from generator._internal.formats.cells.simplified import simplified
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -18,7 +18,10 @@ _HOUSEHOLD = lazy_regex(
 _RELATIVE = lazy_regex(
     r"(\w{2,}?)[之的]?(?:妻子?|丈?夫|配偶|老伴|[父母]亲?|儿[子媳]|女儿|家属|(?<=之)[子女])"
 )
-_LONGEST_NAME, _LONGEST_PIECE = 3, 6
+_GROUP = lazy_regex(
+    rf"(?:\w{{2,}}(?:村(?!民)|社区)(?=.))?(\D*?)(?:第?({_NUMBER}))?(?:[村居]民|生产)?小?[组社队]?"
+)
+_LONGEST_NAME = 3
 
 
 @lru_cache(maxsize=8_192)
@@ -37,16 +40,8 @@ def kin_of(name: str) -> list[str]:
     return [found[1] for piece in pieces if (found := _RELATIVE.fullmatch(piece))]
 
 
-def names_within(name: str) -> list[str]:
-    """Return what in ``name`` may be another person's name than its head's; 王成功 does not name 王成."""
-    if len(name) <= _LONGEST_NAME and name[-1:] not in "家妻夫母父":
-        return []
-    head, found = head_of(name), list[str]()
-    for piece in map(head_of, re.findall(r"\w+", plain(name))):
-        found.append(piece)
-        if len(piece) > _LONGEST_NAME:
-            sizes = range(2, min(len(piece), _LONGEST_PIECE))
-            found += (piece[at : at + size] for size in sizes for at in range(len(piece) - size + 1))
-        elif piece[-1:] in "家妻夫母父":
-            found.append(piece[:-1])
-    return [one for one in found if one != head]
+@lru_cache(maxsize=256)
+def group_of(text: str) -> str:
+    """Return a group's name, so that 一组, 1 组 and 第一村民小组 are one."""
+    found = _GROUP.fullmatch(plain(text))
+    return found[1] + (in_figures(found[2]) if found[2] else "") if found else plain(text)
