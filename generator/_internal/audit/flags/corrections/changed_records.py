@@ -18,7 +18,7 @@ class VanishedRows(CorrectionFlag):
     name, key = "vanished-rows", "vanished"
     title = N_("公开过的行不见了")
     question = N_("公开过的行（或整份内容）后来没有了。删去的依据是什么？")
-    rule = N_("公开过的行或整份记录后来没有了，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。")
+    rule = N_("公开过的行或整份记录后来没有了，而且涉及金额。写了原因的，{least:,} 元以上才列。")
     why = N_("删去一笔收入或支出，以后看账的人就不知道有过这笔钱。")
     innocent = N_("同一笔记了两次；记错了月份或村，已经挪到该在的地方；表因为有错暂不公开")
 
@@ -38,7 +38,7 @@ class BackDatedRows(CorrectionFlag):
     name, key, yields_to = "back-dated-rows", "back-dated", (VanishedRows,)
     title = N_("公开后补进以前的行")
     question = N_("公开以后新增了行，行里的日期却在公开以前。这一笔当时为什么没有列出来？")
-    rule = N_("张贴以后新增了行，行里的日期在张贴以前，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。")
+    rule = N_("张贴以后新增了行，行里的日期在张贴以前，而且涉及金额。写了原因的，{least:,} 元以上才列。")
     why = N_("村民看过的那张表上没有这一笔。")
     innocent = N_("票据交来得晚；银行的利息、手续费对账时才知道")
 
@@ -63,7 +63,7 @@ class ClosedPeriodChanged(CorrectionFlag):
     question = N_(
         "后面一期已经公开，前面一期又改了。依据是什么？改了金额或账户的，后面各期的结余有没有跟着改？"
     )
-    rule = N_("后一期张贴以后改了前一期，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。")
+    rule = N_("后一期张贴以后改了前一期，而且涉及金额。写了原因的，{least:,} 元以上才列。")
     why = N_("很少有人回头看旧账，以后各期的结余却都跟着变。")
     innocent = N_("对账或审计时发现了以前抄错的数")
 
@@ -79,10 +79,7 @@ class LateCorrection(CorrectionFlag):
     name, key, yields_to = "late-correction", "late", (*ClosedPeriodChanged.yields_to, ClosedPeriodChanged)
     title = N_("张贴期满后才改")
     question = N_("张贴结束以后，内容又改了。为什么当时没有发现？改过以后有没有重新张贴？")
-    rule = N_(
-        "第一次张贴结束以后才改，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。"
-        "cunwu export 写出的 late_corrections.sql 列出全部迟改的，不论金额。"
-    )
+    rule = N_("第一次张贴结束以后才改，而且涉及金额。写了原因的，{least:,} 元以上才列。")
     why = N_("村民在公开栏上看到的，和现在账上的不是同一个数。")
     innocent = N_("村民看了张贴的表提出来，核实以后才改；已经重新张贴")
 
@@ -100,8 +97,7 @@ class RepeatedCorrection(CorrectionFlag):
     title = N_("同一份改了几次")
     question = N_("同一份内容公开以后改过 2 次或更多。前一次更正为什么没有改全？")
     rule = N_(
-        "一份记录的第 {times} 次或以后的更正，而且涉及金额。写了原因的，牵动 {least:,} 元以上才列。"
-        "不到这个数的几次加起来算，从够数的那一次起列出。"
+        "一份记录的第 {times} 次或以后的更正，而且涉及金额。写了原因的，几次合计 {least:,} 元以上才列。"
     )
     why = N_("一笔大的改动可以分成几次，每次都不显眼。")
     innocent = N_("几处错是先后发现的；改错了又改回来")
@@ -124,7 +120,7 @@ class RepeatedCorrection(CorrectionFlag):
         """Return the sum of the small corrections, where that is why it is asked about."""
         if super().raises(case):
             return ""
-        return _("连同此前几次小的改动，共牵动 {amount} 元。").format(amount=money(self._small_total(case)))
+        return _("连同此前几次小的改动，共涉及 {amount} 元。").format(amount=money(self._small_total(case)))
 
     def _small_total(self, case: CorrectionCase) -> Decimal:
         if not (self.marks(case) and moved_money(case.correction)):
@@ -148,18 +144,14 @@ class UnexplainedCorrection(CorrectionFlag):
         """Return whether a file was changed without a reason."""
         return case.correction.shown is None and not case.correction.reason
 
-    def said_of_reason(self, correction: Correction) -> str:
-        """Return nothing: the title says it."""
-        return ""
-
 
 class LargeCorrection(CorrectionFlag):
     """A change moved much money or an unknown sum, and has no other mark."""
 
     name, key = "large-correction", "large"
     title = N_("改动的金额较大或不明")
-    question = N_("公开过的内容改了，牵动的钱不少，或者算不出。改后的数和原始凭证对得上吗？")
-    rule = N_("公开以后的改动牵动 {least:,} 元以上，又不属于别的几条。还在张贴期内、写了原因的也列。")
+    question = N_("公开过的内容改了，涉及的钱不少，或者算不出。改后的数和原始凭证对得上吗？")
+    rule = N_("公开以后的改动涉及 {least:,} 元以上，又不属于别的几条。还在张贴期内、写了原因的也列。")
     why = N_("把一笔收入改得很小，和删去它差不多；先看过表的村民不一定再看一遍。")
     innocent = N_("多写或少写了一位数；小数点点错了")
 
@@ -179,7 +171,7 @@ class IndirectChange(CorrectionFlag):
     name, key, yields_to = "indirect-change", "indirect", (VanishedRows,)
     title = N_("表没有改，网页变了")
     question = N_("公开过的网页变了：是表有错暂不公开，还是登记、票据、名单、规则或外观改了？为什么？")
-    rule = N_("记录的文件没有改，公开过的网页却变了，牵动 {least:,} 元以上。")
+    rule = N_("记录的文件没有改，公开过的网页却变了，涉及 {least:,} 元以上。")
     why = N_("不动表，改规则或模板也能改变村民看到的数。")
     innocent = N_("县里统一改了算法；前面一期更正以后，空着的余额跟着变")
 

@@ -44,13 +44,8 @@ class CorrectionFlag(RedFlag):
 
     @property
     def stated_rule(self) -> str:
-        """Return the rule, and which changes it leaves alone."""
-        rest = _(
-            "一次改动并成一个疑点，列在最重的一条下，各条的问题都写在里面。逐行登记的表只是添了新行、记了后来的进展的，不算改动。"
-        )
-        rates = _("单价、标准不算金额。面积、数量、单价或标准改了的，金额不明，写了原因也列。")
-        lists = _("到户名单只比得了户数和合计，合计的差只是下限；内容改了的，不论差多少，写了原因也列。")
-        return super().stated_rule + rest + rates + lists
+        """Return the rule, and the changes whose money is not known."""
+        return super().stated_rule + _("改了面积、数量、单价、标准或到户名单的，算不出金额，写了原因也列。")
 
     @abstractmethod
     def marks(self, case: CorrectionCase) -> bool:
@@ -70,12 +65,6 @@ class CorrectionFlag(RedFlag):
         """Return whether a correction moved ``least`` 元, or a sum that has no known limit."""
         is_open_ended = is_remeasured(correction) or is_list_rewritten(correction)
         return is_open_ended or abs(moved_money(correction)) >= self.least
-
-    def said_of_reason(self, correction: Correction) -> str:
-        """Return the clause on the correction's reason, or on its lack."""
-        if correction.reason:
-            return _("写的原因是「{reason}」").format(reason=correction.reason)
-        return _("没有说明原因")
 
     def amount_of(self, case: CorrectionCase) -> Decimal:
         """Return the money by which its flag is ranked."""
@@ -100,33 +89,36 @@ class CorrectionFlag(RedFlag):
         # What it replaced is known before the correction is published, and stays the same afterwards.
         version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
         subject = f"{record.name}/{record.stem}/{correction.kind}/{version or correction.day}"
-        message = _("{record}在 {day} 改过：{mark}。{facts}。").format(
-            record=record.title,
-            day=correction.day,
-            mark=_(self.title),
-            facts=_("；").join(filter(None, (_moved(correction), self.said_of_reason(correction)))),
+        message = _("{record}在 {day} 改过，{money}。").format(
+            record=record.title, day=correction.day, money=_moved(correction)
         )
-        if is_list_rewritten(correction):
-            message += _("名单只比了户数和合计，看不出各户之间挪了多少") + _("。")
         shown, said = corrected_rows(case, books)
-        message += said + changed_figures(correction, books) + self.said_beside(case)
+        reason = _("写的原因是「{reason}」") if correction.reason else _("没有说明原因")
+        details = (
+            _(self.title) + _("。"),
+            reason.format(reason=correction.reason) + _("。"),
+            _("名单只比了户数和合计，看不出各户之间挪了多少") + _("。")
+            if is_list_rewritten(correction)
+            else "",
+            said,
+            changed_figures(correction, books),
+            self.said_beside(case),
+        )
         # A later change of the rows is a correction of its own, and does not open this one again.
         first, *others = (row._replace(digest="") for row in shown)
         rows = (first._replace(digest=_digest(case)), *others)
         ranked = self.amount_of(case) or None
-        return Flag(self.name, books.village.slug, subject, correction.day, ranked, message, rows)
+        folded = tuple(dict.fromkeys(filter(None, details)))
+        return Flag(
+            self.name, books.village.slug, subject, correction.day, ranked, message, rows, details=folded
+        )
 
 
 def _moved(correction: Correction) -> str:
     if not (amount := abs(moved_money(correction))):
         return _("金额不明")
-    if is_list_rewritten(correction):
-        return _("至少牵动 {amount} 元，其余不明").format(amount=money(amount))
-    if has_uncounted(correction):
-        return _("牵动 {amount} 元，另有不明（金额栏以外改动的字里也有数，不一定是钱）").format(
-            amount=money(amount)
-        )
-    return _("牵动 {amount} 元").format(amount=money(amount))
+    is_open = is_list_rewritten(correction) or has_uncounted(correction)
+    return (_("至少涉及 {amount} 元") if is_open else _("涉及 {amount} 元")).format(amount=money(amount))
 
 
 def _digest(case: CorrectionCase) -> str:

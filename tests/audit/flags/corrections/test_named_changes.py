@@ -69,9 +69,7 @@ def asked(root: Path, name: str = "-correction") -> list[str]:
 
 
 @pytest.mark.parametrize("day", ["2026-10-12", "2026-10-16"])
-@pytest.mark.parametrize(
-    ("total", "said"), [("17601.10", "至少牵动 1.10 元，其余不明"), ("17600.00", "金额不明")]
-)
+@pytest.mark.parametrize(("total", "said"), [("17601.10", "至少涉及 1.10 元"), ("17600.00", "金额不明")])
 def test_a_rewritten_list_is_asked_about_whatever_its_total_and_its_reason(root: Path, day, total, said):
     put(root, sealed(22, total, "b"), day)
     (message,) = asked(root)
@@ -120,7 +118,7 @@ def test_a_flag_names_the_added_rows_that_it_counts_or_says_how_many_there_are(r
     put(root, leases({"年租金": 900}, *({"标的": f"{n}号地", "年租金": 1000 * n} for n in range(1, 11))))
     (message,) = asked(root)
 
-    assert "牵动 55,200.00 元" in message
+    assert "涉及 55,200.00 元" in message
     assert "添上的：当时第 " in message and "5号地，年租金 5000 元" in message and "等 10 处" in message
 
 

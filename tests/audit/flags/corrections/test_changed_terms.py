@@ -73,7 +73,7 @@ def test_a_small_sum_beside_a_changed_area_does_not_stand_for_the_whole(root: Pa
     put(root, {"数量": "80.00", "单价": "201.00", "年租金": "16080.00"}, "2026-10-16", REASON)
     (flag,) = asked(root)
 
-    assert "牵动 80.00 元，另有不明" in flag["message"]
+    assert "至少涉及 80.00 元" in flag["message"]
 
 
 @pytest.mark.parametrize(
