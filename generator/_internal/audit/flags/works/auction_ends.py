@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from generator._internal.audit.flags.red_flag import RedFlag
 from generator._internal.audit.flags.works.auctions import auctions_of, yearly_rent
 from generator._internal.checks.books.newest_rows import newest_rows
-from generator._internal.checks.books.stated_sums import posting_days
+from generator._internal.checks.books.table_sums import posting_days
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _
