@@ -117,8 +117,8 @@ disclosure:
           expense: {类别: [干部报酬, 误工补贴, 办公费, 水电费, 维修养护, 工程建设, 公益事业, 环境卫生, 会议学习, 福利慰问, 税费, 分红, 其他支出, 归还借款, 借出款]}
     reversals:
       rules:
-        - {column: 收入, told_in: [摘要, 备注], words: [冲, 退, 红字, 更正, 记错, 多记]}
-        - {column: 支出, told_in: [摘要, 备注], words: [冲, 退, 红字, 更正, 记错, 多记]}
+        - {column: 收入, unless: [关联], told_in: [摘要, 备注], words: [冲, 退, 红字, 更正, 记错, 多记]}
+        - {column: 支出, unless: [关联], told_in: [摘要, 备注], words: [冲, 退, 红字, 更正, 记错, 多记]}
     not_negative: {rules: [{column: 结余, where: {账户: [现金]}}]}
     ceilings: {rules: [{column: 结余, threshold: cash_limit, where: {账户: [现金]}}]}
     in_period: {rules: [{dates: [日期]}]}
@@ -128,6 +128,8 @@ disclosure:
     requires:
       rules:
         - filled: [备注]
+          unless: [决议, 关联]
+          if_used: 备注
           over: 支出
           threshold: large_expense
           basis: 大额支出在备注里写明哪次会议决定

@@ -63,3 +63,18 @@ disclosure:
           other: 结余
           other_by: [主体, 账户]
           other_series: [主体, 账户]
+        # 这几类，账上分出来了才比：没有分的，记在其他收入、其他支出里。
+        - of: 金额
+          by: [主体, 项目]
+          where: {类别: [收入], 项目: [借入款, 收回借款, 押金, 代收代付, 存款投资]}
+          item: finance
+          other: 收入
+          other_by: [主体, 类别]
+          if_used: 类别
+        - of: 金额
+          by: [主体, 项目]
+          where: {类别: [支出], 项目: [税费, 分红, 归还借款, 借出款, 押金, 代收代付, 存款投资]}
+          item: finance
+          other: 支出
+          other_by: [主体, 类别]
+          if_used: 类别

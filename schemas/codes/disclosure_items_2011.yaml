@@ -23,7 +23,7 @@ entries:
   - {class: 二, number: "9", title: 社会捐赠款项, items: [donations, finance], categories: [社会捐赠]}
   - {class: 二, number: "10", title: 资产处置收入, items: [finance, assets], categories: [其他收入]}
   - {class: 二, number: "11", title: 其他收入, items: [finance, finance_summary], categories: [利息, 其他收入]}
-  - {class: 三, number: "1", title: 集体经营支出, items: [finance, finance_summary, distribution], categories: [误工补贴, 水电费, 维修养护, 其他支出]}
+  - {class: 三, number: "1", title: 集体经营支出, items: [finance, finance_summary, distribution], categories: [误工补贴, 水电费, 维修养护, 税费, 其他支出]}
   - {class: 三, number: "2", title: 村组（社）干部报酬, items: [cadre_pay, finance], categories: [干部报酬, 误工补贴]}
   - {class: 三, number: "3", title: 报刊费支出, items: [finance], categories: [办公费]}
   - {class: 三, number: "4", title: 办公费、差旅费、会议费、卫生费、治安费等管理费支出, items: [finance, operating_funds], categories: [办公费, 水电费, 会议学习, 环境卫生]}
@@ -32,7 +32,7 @@ entries:
   - {class: 三, number: "7", title: 征占土地补偿支出, items: [land_compensation, finance], categories: [其他支出]}
   - {class: 三, number: "8", title: 救济扶贫专项支出, items: [relief_funds, finance], categories: [维修养护, 福利慰问, 其他支出]}
   - {class: 三, number: "9", title: 社会捐赠支出, items: [donations, finance], categories: [公益事业, 福利慰问, 其他支出]}
-  - {class: 三, number: "10", title: 其他支出, items: [finance, finance_summary], categories: [其他支出]}
+  - {class: 三, number: "10", title: 其他支出, items: [finance, finance_summary], categories: [分红, 其他支出]}
   - {class: 四, number: "1", title: 现金及银行存款, items: [finance, balance_sheet, inventory]}
   - {class: 四, number: "2", title: 产品物资, items: [balance_sheet, inventory]}
   - {class: 四, number: "3", title: 固定资产, items: [assets, balance_sheet, inventory]}

@@ -40,10 +40,15 @@ def test_everything_that_the_rule_asks_for_is_disclosed_by_an_item_of_ours():
 
 
 def test_every_category_of_income_and_expense_books_something_that_the_rule_asks_for():
-    ledger = PROMISES.catalogue.versions["finance"][-1].schema
+    ledger = PROMISES.catalogue.versions["finance"][-1]
     booked = {category for disclosure in CODES.disclosures for category in disclosure.categories}
 
-    assert set(ledger.field_named("类别").constraints["enum"]) - booked == {"期初", "上月结转", "内部转账"}
+    assert set(ledger.schema.field_named("类别").constraints["enum"]) - booked == {
+        "期初",
+        "上月结转",
+        "内部转账",
+        *ledger.natures,
+    }
 
 
 def test_the_accounting_system_has_forty_two_accounts():

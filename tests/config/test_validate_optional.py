@@ -25,7 +25,7 @@ def test_a_schema_says_which_columns_may_be_absent(tmp_path: Path):
     config = load_config(county_at(tmp_path))
 
     schema = config.catalogue.versions["finance"][-1].schema
-    assert [field.name for field in schema.fields if field.is_optional] == ["票据"]
+    assert [field.name for field in schema.fields if field.is_optional] == ["关联", "决议", "所属期", "票据"]
     assert schema.field_named("票据").descriptor["optional"] is True
     assert "票据" not in [field.name for field in schema.filled_in]
 
@@ -69,7 +69,7 @@ def test_lists_of_persons_have_no_receipts(tmp_path: Path):
     assert "不能有票据" in problem(changed(county_at(tmp_path), PURCHASE, edit)).problem
 
 
-def test_a_document_needs_no_optional_columns(tmp_path: Path):
-    edit = ("parts:", "  - {name: 附注, type: string, optional: true}\nparts:")
+def test_a_document_has_no_receipts(tmp_path: Path):
+    edit = ("parts:", "  - {name: 票据, type: string, role: receipts, optional: true}\nparts:")
 
-    assert "optional" in problem(changed(county_at(tmp_path), "schemas/election.yaml", edit)).problem
+    assert "不能有票据" in problem(changed(county_at(tmp_path), "schemas/election.yaml", edit)).problem

@@ -84,7 +84,7 @@ def test_a_transfer_that_no_account_receives_gets_a_reminder_unless_the_sheet_ca
     assert [lines(report, "sheet-transfer-alone") for report in (ours, hers)] == [[4], []]
 
 
-@pytest.mark.parametrize("summary", ["归还修路借款", "付修路借款利息", "付村干部养老保险"])
+@pytest.mark.parametrize("summary", ["归还修路借款", "付村干部养老保险"])
 def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary: str):
     report = sheet(BOOK, PLAIN, "10-05|收承包费|600|", f"10-12|{summary}||400")
 

@@ -20,6 +20,7 @@ from generator._internal.checks.calendar.obligations import (
     obligations_of,
     register_findings,
 )
+from generator._internal.checks.changed_records import change_findings
 from generator._internal.checks.check_context import CheckContext
 from generator._internal.checks.newer_checks import unused_word_findings
 from generator._internal.checks.receipt_checks import form_findings, line_findings
@@ -28,7 +29,7 @@ from generator._internal.checks.succession import outside_findings
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period, read_stem
-from generator._internal.model.resource import Package, Publication, Resource, postings_of
+from generator._internal.model.resource import WAIVED, Package, Publication, Resource, postings_of
 
 _ONE_DAY = timedelta(days=1)
 
@@ -70,7 +71,7 @@ def check_village(package: Package, config: CountyConfig, as_of: date) -> Checke
     """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
     package = check_tables(package, config, as_of)
     books = Books(package, config, as_of)
-    reminders = _by_path((*ledger_reminders(books), *broken_links(books)))
+    reminders = _by_path((*ledger_reminders(books), *broken_links(books), *change_findings(package)))
     books.forget()
     if reminders:
         reminded = tuple(_with_findings(r, reminders.get(r.path, ())) for r in package.resources)
@@ -154,7 +155,15 @@ def _usable_by_item(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
 
 def _with_findings(resource: Resource, findings: Iterable[Finding]) -> Resource:
     found = tuple(findings)
-    return replace(resource, findings=resource.findings + found) if found else resource
+    if not found:
+        return resource
+    shown, waived = list(resource.findings), list(resource.waived)
+    for finding in found:
+        if WAIVED in finding.facts:
+            waived.append((len(shown), finding))
+        else:
+            shown.append(finding)
+    return replace(resource, findings=tuple(shown), waived=tuple(waived))
 
 
 def _with_sequence_findings(resources: list[Resource], nil: Sequence[Publication]) -> list[Resource]:

@@ -83,6 +83,7 @@ class CrossTotal(CrossRule):
     total: Text = ""
     other_by: OtherColumns = ()
     other_series: OtherColumns | None = None
+    if_used: OtherColumn = ""
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where a sum differs from that of the other item's tables of the period.
@@ -90,13 +91,17 @@ class CrossTotal(CrossRule):
         Sums are grouped by ``by`` here and ``other_by`` there, without rows whose ``label`` is 合计 or
         其中. With ``other_series`` the values are balances: the last row of each series counts, and a
         dormant series keeps its earlier balance. An empty sum is skipped, and so is the whole rule unless
-        the other tables cover the period (for balances: reach its end).
+        the other tables cover the period (for balances: reach its end). With ``if_used``, one of
+        ``other_by``, so is a sum whose word the other tables never have in that column.
         """
         period = rows.resource.period
         other_sums = self.other_sums(rows.context.others.get(self.item, ()), period)
         if other_sums is None:
             return
+        at = self.other_by.index(self.if_used) if self.if_used in self.other_by else None
         for key, (stated, index) in self._sums(rows).items():
+            if at is not None and all(other[at] != key[at] for other in other_sums):
+                continue
             # A balance that no table states may belong to a long-dormant account.
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
             if stated != computed:

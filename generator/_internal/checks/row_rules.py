@@ -26,6 +26,7 @@ from generator._internal.checks.options import (
 )
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
+from generator._internal.model.resource import WAIVED
 from generator._internal.model.table import Table
 
 _NUMBER = re.compile(r"(?P<head>.*?)(?P<number>[0-9]{1,9})", re.DOTALL)
@@ -50,12 +51,15 @@ class Requires(Rule):
     threshold: Text = ""
     articles: Articles | None = None
     basis: Text = ""
+    unless: Columns = ()
+    if_used: Column = ""
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning for each required cell that is empty in the rows of the rule.
 
         ``over`` limits the rule to rows whose number there exceeds the county's ``threshold``; without such
-        a threshold the rule is skipped. In the columns ``above_zero`` a 0 counts as empty.
+        a threshold the rule is skipped. In the columns ``above_zero`` a 0 counts as empty. A cell in one of
+        the columns ``unless`` does instead. The warning is waived if no row fills the column ``if_used``.
         """
         limit = rows.context.thresholds.get(self.threshold) if self.over else None
         articles = rows.articles(self.articles) if self.articles else ()
@@ -65,14 +69,22 @@ class Requires(Rule):
         if limit is not None:
             values = rows.table.column(self.over)
             indexes = [index for index in indexes if values[index] is not None and values[index] > limit]
+        waiver = {WAIVED: True} if self.if_used and not any(rows.table.column(self.if_used)) else {}
         for index in indexes:
+            if any(rows.table.column(name)[index] for name in self.unless):
+                continue
             for name in (*self.filled, *self.above_zero):
                 cell = rows.table.column(name)[index]
                 if cell is None or (cell == 0 and name not in self.filled):
                     reason = self._reason(rows.table, index, limit)
                     basis = cited(articles[0].citation if articles else self.basis)
                     yield Finding.of(
-                        "required-when", rows.place(index, name), column=name, reason=reason, basis=basis
+                        "required-when",
+                        rows.place(index, name),
+                        column=name,
+                        reason=reason,
+                        basis=basis,
+                        **waiver,
                     )
 
     def _reason(self, table: Table, index: int, limit: Decimal | None) -> str:

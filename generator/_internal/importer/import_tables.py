@@ -44,6 +44,7 @@ from generator._internal.importer.recognise.last_balances import (
     rows_in,
 )
 from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.published_rows import rows_by_day
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.rows.row_answers import answers_for
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
@@ -145,6 +146,9 @@ def import_tables(
             and item.schema.name_of("category") in stored.table.silent_columns
             and stored.table.has_default(item.schema.name_of("category"))
             for stored in read_package(village).of_item(item.name)
+        ),
+        published=cache(
+            lambda village, item: rows_by_day(one.table for one in read_package(village).of_item(item))
         ),
         names_books=lambda village, item: (
             not all(

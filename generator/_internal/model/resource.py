@@ -17,6 +17,9 @@ from generator._internal.model.period import Period, stem_of
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 
+# The fact that marks a finding as one of ``Resource.waived``.
+WAIVED = "is_waived"
+
 # Written in publications.csv as the preparer or reviewer of an old table that names nobody.
 UNSTATED = "原表未注明"
 # The same where nobody has registered one yet; and the place of a list that is on no notice board.
@@ -62,6 +65,9 @@ class Resource:
     carries: Mapping[tuple[object, ...], Decimal] | None = None
     position: int = 0
     owner: str = ""
+    # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
+    # them in that place, so that waiving a warning corrects no record.
+    waived: tuple[tuple[int, Finding], ...] = ()
 
     def table_of(self, part: str) -> Table:
         """Return a part, empty if the record leaves it out; for "" the table or head itself."""

@@ -124,17 +124,20 @@ class Reversals(Rule):
     column: NumberColumn
     told_in: Columns
     words: Texts
+    unless: Columns = ()
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning for each negative amount whose row does not say which entry it reverses.
 
-        Bookkeepers reverse an entry in red on its own side; an unexplained minus is a typing mistake.
+        Bookkeepers reverse an entry in red on its own side; an unexplained minus is a typing mistake. A cell
+        in one of the columns ``unless`` explains it without words.
         """
         amounts = rows.table.column(self.column)
         negative = [index for index in rows.indexes if amounts[index] is not None and amounts[index] < 0]
         for index in _rows_with_right_balance(rows.resource, negative):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
-            if not any(word in explanation for word in self.words):
+            is_linked = any(rows.table.column(name)[index] for name in self.unless)
+            if not is_linked and not any(word in explanation for word in self.words):
                 message_args = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
                 yield Finding.of(
                     "reversal-untold", rows.place(index, self.column), column=self.column, **message_args

@@ -49,7 +49,9 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
     old = dict(_filled_rows(rows, schema, columns))
     if not old:
         return draft, []
-    records, moved = [], []
+    receipts = schema.name_of(ROLE) or ""
+    records: list[Record] = []
+    moved: list[CellFinding] = []
     was = Counter(_payment(schema, dict(zip(names, row, strict=True))) for row in rows)
     now = Counter(_payment(schema, record.cells) for record in draft.records)
     for record in draft.records:
@@ -60,13 +62,15 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         cells = dict(zip(names, before, strict=True))
         carried = {name: cells[name] for name in columns if not record.cells.get(name)}
         records.append(replace(record, cells={**record.cells, **carried}))
-        moved += list(_moved_findings(draft, record, cells, columns[0]))
+        if carried.get(receipts):
+            moved += _moved_findings(draft, record, cells, receipts)
         paid = _payment(schema, record.cells)
-        if draft.item.is_ledger and carried.get(schema.name_of(ROLE) or "") and 0 < was[paid] != now[paid]:
+        if draft.item.is_ledger and carried.get(receipts) and 0 < was[paid] != now[paid]:
             moved.append(
                 _finding(draft, config, "sheet-receipts-alike", key="、".join(key_of(schema, cells)))
             )
-    gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in old]
+    lost = [key for key, row in old.items() if receipts in columns and row[names.index(receipts)]]
+    gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in lost]
     return replace(draft, records=tuple(records)), [*moved, *gone]
 
 

@@ -190,7 +190,13 @@ def draft_table(
     if village is not None and (period := time.period or first_period(reading.records, item)):
         reading.earlier = context.earlier(village, item, period)
         is_unclassified = context.is_unclassified(village, item, period)
-    sources = CategorySources(reading.filled, table, context.answers(village, item.name), is_unclassified)
+    sources = CategorySources(
+        reading.filled,
+        table,
+        context.answers(village, item.name),
+        is_unclassified,
+        lambda day: context.published(village, item.name).get(day, ()) if village else (),
+    )
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)
     surroundings = Surroundings(

@@ -17,6 +17,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
     TableFileName,
     read_file_name,
 )
+from generator._internal.importer.recognise.published_rows import Cells
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -33,7 +34,8 @@ class ImportContext:
     the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
     returns the row numbers of a table, named by its stem, that other records point to, and ``slugs`` those
     of the stored files of a period. ``names_books`` tells if a village's ledgers name entity and account,
-    ``is_unclassified`` whether a period is on record without categories.
+    ``is_unclassified`` whether a period is on record without categories. ``published`` returns the
+    stored rows of an item by day.
     """
 
     directory: CountyIndex
@@ -55,6 +57,7 @@ class ImportContext:
     is_unclassified: Callable[[Village, DisclosureItem, Period], bool] = lambda _village, _item, _period: (
         False
     )
+    published: Callable[[Village, str], Mapping[str, Sequence[Cells]]] = lambda _village, _item: {}
 
 
 @dataclass(frozen=True, slots=True)

@@ -71,6 +71,11 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
     "财政补助": ("财政拨款", "上级补助", "上级拨款", "财政补助收入"),
     "其他收入": ("其它收入",),
     "其他支出": ("其它支出",),
+    "税费": ("税金", "税金及附加", "应交税费", "所得税费用"),
+    "分红": ("成员分红", "收益分配"),
+    "押金": ("保证金",),
+    "代收代付": ("代收款", "代付款", "代收代缴"),
+    "存款投资": ("短期投资", "长期投资", "对外投资"),
     "其他": ("其它",),
     "低保": ("最低生活保障", "农村低保"),
     "特困供养": ("特困", "五保", "特困人员供养", "特困人员"),
@@ -107,7 +112,8 @@ _SPELLINGS: Mapping[str, tuple[str, ...]] = {
 def suggested_words(item: DisclosureItem) -> dict[str, str]:
     """Return the category of each keyword that belongs to only one, across income and expense.
 
-    A word such as 工资 has the category "": the summary must say whose pay it is.
+    A word such as 工资 has the category "": the summary must say whose pay it is. So has one whose
+    meaning depends on the side, such as 借款.
     """
     found: dict[str, set[str]] = {}
     for kinds in item.suggested.values():
@@ -115,7 +121,10 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
             for word in decisive_words(kind, words):
                 found.setdefault(word, set()).add(kind)
     general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if found else (), "")
-    return general | {word: kinds.pop() for word, kinds in found.items() if len(kinds) == 1}
+    return general | {
+        word: kinds.pop() if len(kinds) == 1 and kinds.isdisjoint(item.natures) else ""
+        for word, kinds in found.items()
+    }
 
 
 def spellings_for(

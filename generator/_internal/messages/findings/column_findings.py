@@ -223,12 +223,12 @@ HEADINGS: dict[str, Wording] = {
         example="表.xlsx | column=类别 | count=2",
     ),
     "sheet-category-unsure": Wording(
-        N_("从摘要看不出是哪一类，先填了「{value}」"),
+        N_("从摘要看不出是哪一类，先填了「{value}」{guess}"),
         N_("请核对；用 --map {column}:这一行的摘要=哪一类 写明，会记住，下月不再问"),
         "warning",
         at_desk=N_("请在这一格里改，或在「对上列名」里确认；会记住，下月不再问"),
         in_sheet=N_("请核对；不对的，改这一格"),
-        example="表.xlsx 第 5 行「类别」 | column=类别 | value=其他支出",
+        example="表.xlsx 第 5 行「类别」 | column=类别 | value=其他支出 | guess=；像是「押金」",
     ),
     "sheet-balance-reckoned": Wording(
         N_("表里没有写的「{column}」，从上期余额起逐笔算出来了"),

@@ -123,6 +123,13 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="finance/2026-02.parties.csv",
     ),
+    "changed-record-missing": Wording(
+        N_("「{column}」写的那一份，本村的记录里没有"),
+        N_("请写被改的那一份的文件夹和文件名，如 notice/2026-08-03--water"),
+        "warning",
+        at_desk=N_("请在单子里选被改的那一份"),
+        example="notice/2026-02-20.yaml 第 4 行「变更」 | column=变更",
+    ),
     "item-not-applicable": Wording(
         N_("{village}不公开「{item}」这一项，没有读"),
         N_("请检查文件是否放错了地方"),
@@ -460,7 +467,7 @@ RECORDS: dict[str, Wording] = {
     "document-empty": Wording(
         N_("没有内容，或不是「名称: 内容」的写法"),
         N_("应当写有：{fields}"),
-        example="notice/2026-02-20.yaml | fields=标题、日期、发布、截止日、正文",
+        example="notice/2026-02-20.yaml | fields=标题、日期、发布、截止日、举行日、变更、正文",
     ),
     "key-unknown": Wording(
         N_("不认识「{key}」"),

@@ -7,8 +7,8 @@ The fingerprint consists of named "aspects", such as a page's money totals or a 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from markupsafe import escape
@@ -141,7 +141,7 @@ class ShownAspects:
             names = (item.names_during, item.names_after) if item.is_private else ()
             # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
             written = item.written_checks
-            checks = [(name, written[name]) for name in _DISPLAY_CHECKS if name in written]
+            checks = [(name, _unconditional(written[name])) for name in _DISPLAY_CHECKS if name in written]
             columns = list(_columns(resource, {name for names in hidden for name in names}))
             self._rules[key] = aspect_digest(titles, question, columns, checks, names, basis)
         return self._rules[key]
@@ -170,6 +170,14 @@ class ShownAspects:
         return aspect_digest(used), any(
             fragment in stock_html and fragment not in custom_html for fragment in fragments
         )
+
+
+def _unconditional(options: Mapping[str, object]) -> Mapping[str, object]:
+    """Return a check without its rules for categories that a village need not use."""
+    rules = options.get("rules")
+    return (
+        {"rules": [rule for rule in rules if "if_used" not in rule]} if isinstance(rules, list) else options
+    )
 
 
 def _contents(view: PeriodView) -> Iterator[str]:
@@ -280,7 +288,7 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
     ]
     warnings = [
         (finding.code, finding.place.line, finding.place.column, str(finding.facts.get("limit", "")))
-        for finding in public_warnings(resource)
+        for finding in public_warnings(_with_waived(resource))
     ]
     display = obligation.display if obligation is not None else None
     days_late, is_short = obligation.days_late if obligation is not None else 0, display and display.is_short
@@ -288,6 +296,13 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
     # The figures of an election follow from the statutes; the words around them are the program's.
     figures = [_FIGURE.findall(" ".join((*result.says, *result.notes))) for result in rounds]
     return aspect_digest("\0".join(columns), warnings, days_late, bool(is_short), figures)
+
+
+def _with_waived(resource: Resource) -> Resource:
+    findings = list(resource.findings)
+    for position, finding in reversed(resource.waived):
+        findings.insert(position, finding)
+    return replace(resource, findings=tuple(findings)) if resource.waived else resource
 
 
 def _order(resource: Resource) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 from itertools import accumulate
@@ -22,6 +22,7 @@ from generator._internal.desk.web.views.proof_view import SumsView, proof_of
 from generator._internal.desk.web.views.row_choices import choices_made, row_of
 from generator._internal.desk.web.views.upload_view import (
     ALLOWED_ANSWERS,
+    UNSURE_CATEGORY,
     Tab,
     is_about_identity,
     unsure_categories,
@@ -152,6 +153,7 @@ def _about_tables(
             is_masked = upload.masks_names and "某某" in summary
             if wording_of(summary) and not is_masked and not hides(summary):
                 entry = _entry(table, record, summary)
+                entry = replace(entry, category=_likely_category(tab, record) or entry.category)
                 yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
         for offer in table.links:
             record = offer.record
@@ -160,6 +162,11 @@ def _about_tables(
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
                 key = (tab.file, tab.sheet, offer.name)
                 yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _likely_category(tab: Tab, record: Record) -> str:
+    guesses = (one.finding for one in tab.read_back if one.finding.code == UNSURE_CATEGORY)
+    return next((str(one.facts["likely"]) for one in guesses if one.place.line == record.row + 1), "")
 
 
 def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[Question]:

@@ -39,6 +39,7 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
         "专项应付款": ("", "财政补助"),
         "公积公益金": ("", "社会捐赠", "财政补助"),
         "其他收入": ("其他收入", "利息", "社会捐赠", "租赁收入"),
+        **dict.fromkeys(("短期借款", "长期借款", "长期借款及应付款"), ("借入款",)),
     },
     "expense": {
         "管理费用": ("", *_RUNNING_COSTS, "干部报酬", "办公费"),
@@ -47,7 +48,8 @@ _ACCOUNTS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
         "应付劳务费": ("", *_NOT_FOR_CADRES),
         "应付福利费": ("福利慰问", "公益事业", "环境卫生"),
         "在建工程": ("工程建设",),
-        "其他支出": ("其他支出", *_NOT_FOR_CADRES),
+        "其他支出": ("其他支出", *_NOT_FOR_CADRES, "利息", "税费"),
+        **dict.fromkeys(("短期借款", "长期借款"), ("归还借款", "利息")),
     },
 }
 # Accounts that span several categories and mean none by themselves.
@@ -118,7 +120,7 @@ def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     text = normalise_label(summary)
     if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
         return category_of_the_rest(keywords)  # 村干部及保洁员工资
-    is_loan = _LOAN.search(text) and not (side == "income" and _INTEREST.search(text))
+    is_loan = _LOAN.search(text) and not ((side == "income" or "利息" in keywords) and _INTEREST.search(text))
     is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
     is_held = _HELD_IN_TRUST.search(text) or _NOT_INCOME_OR_COST[side].search(text)
     if (is_loan or is_insurance or is_held) and recognise_category(text, keywords):

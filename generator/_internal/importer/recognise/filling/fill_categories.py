@@ -6,7 +6,7 @@ transaction's summary. A counter account is the bookkeeping account (科目) tha
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
@@ -18,6 +18,7 @@ from generator._internal.importer.recognise.answers.saved_answers import ItemAns
 from generator._internal.importer.recognise.columns.header_rows import TableBlock
 from generator._internal.importer.recognise.filling.category_words import (
     CategorySpan,
+    Keywords,
     accuses,
     category_of_the_rest,
     doubtful_category,
@@ -25,8 +26,10 @@ from generator._internal.importer.recognise.filling.category_words import (
     span_of,
     without_names,
 )
+from generator._internal.importer.recognise.published_rows import agreed, rows_like
 from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
 from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -44,6 +47,8 @@ class CategorySources:
     answers: ItemAnswers = field(default_factory=ItemAnswers)
     # The period is on record without categories: inferring them would correct every row.
     is_unclassified: bool = False
+    # The rows on record of a day, written as in a file.
+    published: Callable[[str], Sequence[Mapping[str, str]]] = lambda _day: ()
 
 
 def fill_categories(
@@ -72,6 +77,7 @@ def fill_categories(
     for record in reading.records:
         side = _side(record, item)
         if record.cells[kind]:
+            record.cells[kind] = _on_side(record.cells[kind], item.suggested.get(side, {}))
             chooser.learn_typed(record, side)
         elif (record.row + 1, kind) in error_cells:
             continue
@@ -89,7 +95,9 @@ def fill_categories(
             filled += [record] if record.cells[kind] else []
             if record.cells[kind] and not is_sure:
                 record.inferred.add(kind)
-                message_args = {"column": kind, "value": record.cells[kind]}
+                likely = chooser.likely_nature(record, side)
+                guess = _("；像是「{category}」").format(category=likely) if likely else ""
+                message_args = {"column": kind, "value": record.cells[kind], "likely": likely, "guess": guess}
                 reading.findings.append(
                     reporter.finding(
                         "sheet-category-unsure", record.row, chooser.place(record), under=kind, **message_args
@@ -102,6 +110,12 @@ def fill_categories(
         reading.findings.append(
             reporter.finding(code, None, index, under=kind, column=kind, count=len(filled))
         )
+
+
+def _on_side(category: str, keywords: Keywords) -> str:
+    """Return what a category of the other side means on this one: 分红 that is received is 投资收益."""
+    meant = (kind for kind, words in keywords.items() if category in words and category not in keywords)
+    return next(meant, category)
 
 
 def _side(record: Record, item: DisclosureItem) -> str:
@@ -135,6 +149,7 @@ class _CategoryChooser:
     ) -> None:
         self._item, self._blocks, self._grid = item, blocks, sources.grid
         self._answers, self._spellings = sources.answers, spellings
+        self._published = sources.published
         self._category, self._summary_column = names
         self._allowed = item.schema.field_named(self._category).constraints.get("enum", ())
         self._aliases = {text: word for (name, text), word in spellings.items() if name == self._category}
@@ -167,17 +182,23 @@ class _CategoryChooser:
             self._learn(record, side, given)
             return given, True
         account = self._account(record)
-        if (known := self._answers.answer(topic, f"{wording}|{account}")) in self._allowed:
-            return str(known), True
+        category_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
         span = self._transfer(record) or span_of(account, side, keywords, self._aliases)
         among = span.categories if span else None
+        if kept := self._kept(record, keywords, span, category_text):
+            return kept, True
+        if (known := self._answers.answer(topic, f"{wording}|{account}")) in self._allowed:
+            return str(known), True
         known = self._answers.answer(topic, wording)
         if known in (among or self._allowed):
             return str(known), True
+        if (stated := self._stated_nature(category_text, side)) and not span:
+            return stated, True
+        # A nature takes money out of the public totals, so words of the summary only propose it.
+        keywords = {kind: words for kind, words in keywords.items() if kind not in self._item.natures}
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not (span and span.default_category) and (guess := doubtful_category(summary, keywords, side)):
             return guess, False
-        category_text = _STAFF_COSTS.sub("工资", self._text(record, self.place(record)))
         recognised = recognise_category(category_text, keywords, among) or recognise_category(
             summary + category_text, keywords, among
         )
@@ -187,6 +208,37 @@ class _CategoryChooser:
         proposed = self._answers.proposal(topic, wording) or recognise_category(summary, keywords)
         is_usable = proposed in keywords and not accuses(proposed)
         return proposed if is_usable else category_of_the_rest(keywords), False
+
+    def likely_nature(self, record: Record, side: str) -> str:
+        """Return the category of borrowed or passed-on money that a summary suggests, or ""."""
+        keywords = self._item.suggested.get(side, {})
+        return recognise_category(record.cells[self._summary_column], keywords, self._item.natures)
+
+    def _stated_nature(self, category_text: str, side: str) -> str:
+        """Return such a category if the sheet's own word for the category means it, or ""."""
+        keywords = self._item.suggested.get(side, {})
+        span = span_of(category_text, side, keywords, self._aliases)
+        meant = span.default_category if span else _on_side(category_text, keywords)
+        return meant if meant in self._item.natures else ""
+
+    def _kept(self, record: Record, keywords: Keywords, span: CategorySpan | None, category_text: str) -> str:
+        """Return the category under which an entry is published, unless the sheet now says otherwise."""
+        schema = self._item.schema
+        published = self._published(record.cells.get(schema.name_of("date") or "", ""))
+        kept = agreed(row[self._category] for row in rows_like(record, published, schema))
+        check = self._item.check(RunningBalance)
+        # Transfers are paired anew.
+        if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):
+            return ""
+        said = span.categories if span else (recognise_category(category_text, keywords) or kept,)
+        was_lumped = kept == category_of_the_rest(keywords) and said[0] in self._item.natures
+        if kept not in said and not was_lumped:
+            return ""
+        if kept != self._answers.answer(
+            self._topic(_side(record, self._item)), wording_of(record.cells[self._summary_column])
+        ):
+            record.inferred.add(self._category)
+        return kept
 
     def _learn(self, record: Record, side: str, word: str) -> None:
         wording, account = wording_of(record.cells[self._summary_column]), self._account(record)
