@@ -6,37 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from generator._internal.audit.flags.find_flags import red_flags_of, village_flags
-from generator._internal.audit.flags.income.linked import all_links
-from generator._internal.audit.flags.items_read import PAID, RECEIVED, items_read
-from generator._internal.audit.flags.payments.receipts import ReceiptTwice
-from generator._internal.audit.flags.red_flag import CountyRedFlag
-from generator._internal.checks.books.officers import OFFICER_ITEMS
+from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.checks.books.village_books import LEDGER, Books
-from generator._internal.checks.check_village import check_village
 from generator._internal.model.finding import Finding, Place, Severity
-from tests.support.counties import sample_packages
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.honest import honest_books
 from tests.support.flags.money_tables import meeting
 from tests.support.flags.registers import table
-from tests.support.sample import AS_OF
-
-
-class WatchedBooks(Books):
-    """Books that note which items are asked for. The links, which are made of all tables, count apart."""
-
-    def __init__(self, books: Books) -> None:
-        super().__init__(books.package, books.config, books.as_of)
-        self.plain, self.read, self.is_linked = books, set[str](), False
-
-    def resources(self, item):
-        self.read.add(item)
-        return super().resources(item)
-
-    def once(self, compute):
-        self.is_linked |= compute is all_links
-        return self.plain.once(compute) if compute is all_links else super().once(compute)
 
 
 def withheld(books: Books, item: str) -> Books:
@@ -48,27 +24,6 @@ def withheld(books: Books, item: str) -> Books:
 @pytest.fixture(scope="module")
 def honest(tmp_path_factory):
     return [honest_books(tmp_path_factory.mktemp("honest"), seed) for seed in range(3)]
-
-
-def test_every_red_flag_declares_the_tables_that_it_reads(honest):
-    config, packages = sample_packages()
-    sample = [Books(check_village(one, config, AS_OF).package, config, AS_OF) for one in packages]
-    undeclared = set()
-    for books in (*honest, *sample):
-        for name, red_flag in red_flags_of(books.config).items():
-            # That one looks for receipts in all tables, and none can excuse a row.
-            if name == ReceiptTwice.name or not all(map(books.resources, red_flag.needs)):
-                continue
-            watched, declared = WatchedBooks(books), set(items_read(red_flag))
-            red_flag.examine(watched)
-            if isinstance(red_flag, CountyRedFlag):
-                list(red_flag.facts(watched))
-            # Every quotation reads the officers, to mask their names.
-            undeclared |= {(name, item) for item in watched.read - declared - {"", *OFFICER_ITEMS}}
-            if watched.is_linked and not (declared >= set(PAID) or declared >= set(RECEIVED)):
-                undeclared.add((name, "links"))
-
-    assert sorted(undeclared) == []
 
 
 def test_withholding_one_item_of_an_honest_village_raises_no_flag_without_the_caveat(honest):

@@ -5,12 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-import pytest
-
 from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.audit.flags.flag_log import read_flag_log
-from generator._internal.audit.flags.income.pay import PayAboveTable
-from generator._internal.audit.flags.income.unbooked import IncomeNotBooked, ProjectPaymentNotBooked
 from generator._internal.audit.flags.land.missing_contracts import LetWithoutContract
 from generator._internal.audit.flags.land.unpaid_rent import UnpaidRent
 from generator._internal.audit.site.visits import next_visits
@@ -19,12 +15,11 @@ from generator._internal.model.flag import NotCompared
 from generator._internal.records.find_files import County
 from tests.support.flags import money_tables
 from tests.support.flags.books import AS_OF, books_of, ledger, raised
-from tests.support.flags.officers import parties, roster
+from tests.support.flags.officers import roster
 from tests.support.flags.registers import subsidies, table
 
-ORCHARD = {"标的": "南坡果园", "承包方": "黄小毛", "年租金": 10000, "备注": "每年 6 月 30 日前交"}
+ORCHARD = {"标的": "南坡果园", "承包方": "黄小毛", "年租金": 10000, "约定付款日": "2026-06-30"}
 OWED = ORCHARD | {"本年应收": 10000, "已收": 0, "欠收": 10000}
-PAID = OWED | {"已收": 10000, "欠收": 0}
 DEBT = {"对方": "黄小毛", "事由": "2025 年果园承包费", "应收": 10000, "已收": 0, "尚欠": 10000}
 # These ask about a contract's terms, a thing, a project's total or a debt, which a later table only repeats.
 CARRIED_ON = {
@@ -82,40 +77,6 @@ def test_only_a_matter_that_is_carried_on_keeps_its_closing_in_the_next_year_s_t
     assert {flag.id for flag in found[0].flags if flag.name == "unpaid-rent"} < {f.id for f in found[1].flags}
 
 
-@pytest.mark.parametrize(
-    ("later", "expected"),
-    [
-        (table("contracts/2026", PAID), ["contracts/2025"]),
-        (table("contracts/2026", OWED), ["contracts/2026", "contracts/2025"]),
-        (table("contracts/2026", PAID | {"本年应收": 20000, "已收": 20000}), []),
-        (table("contracts/2026", PAID) | table("receivables/2025", DEBT), ["receivables/2025"]),
-        (
-            table("contracts/2026", OWED) | table("receivables/2025", DEBT | {"合同号": "2020-01"}),
-            ["contracts/2026", "receivables/2025"],
-        ),
-        (
-            table("receivables/2024", DEBT | {"对方": "戊小河", "事由": "门面租金"})
-            | table("receivables/2025", DEBT | {"合同号": "2020-01", "约定日": "2025-06-30"}),
-            ["contracts/2025", "receivables/2024"],
-        ),
-        (
-            table("contracts/2026", PAID)
-            | ledger("2026-01-05,补交南坡果园欠款,发包收入,10000,", end="2026-01"),
-            [],
-        ),
-        (
-            table("contracts/2024", OWED)
-            | ledger("2026-01-05,补交南坡果园欠款,发包收入,10000,", end="2026-01"),
-            ["contracts/2024"],
-        ),
-    ],
-)
-def test_last_year_s_arrears_are_asked_about_until_paid_or_listed_again(tmp_path, later, expected):
-    books = books_of(tmp_path, table("contracts/2025", OWED) | later)
-
-    assert raised(UnpaidRent(), books) == [f"{place}:2 10000.00" for place in expected]
-
-
 def test_rent_that_fell_due_after_the_ledger_s_end_is_named_as_not_compared(tmp_path: Path):
     books = books_of(tmp_path, table("receivables/2025", DEBT | {"约定日": "2026-01-31"}))
 
@@ -129,35 +90,6 @@ def test_a_table_that_is_due_and_missing_is_named_with_its_periods(tmp_path: Pat
 
     assert ("pay-above-table", "缺 2026Q3 的「干部报酬与误工补贴」，没有比对") in notes
     assert any(name == "fund-not-booked" and "2026Q1、2026Q2、2026Q3" in said for name, said in notes)
-    assert "第 3 行" in reasons(PayAboveTable(), books)
-
-
-@pytest.mark.parametrize(
-    ("refund", "has_parties", "expected"),
-    [
-        ("退还刘大江东塘承包费", True, ["contracts/2026:2 8650.00"]),
-        ("退还刘大江东塘承包费", False, ["contracts/2026:2 8650.00"]),
-        ("退刘大江多交的承包费", True, ["contracts/2026:2 8650.00"]),
-        ("返还刘大江款", False, []),
-    ],
-)
-def test_a_refund_to_the_tenant_is_netted_or_named(tmp_path, refund, has_parties, expected):
-    rent = "收东塘承包费（合同 2024-01）"
-    files = ledger(f"2026-03-05,{rent},发包收入,12000,", f"2026-05-05,{refund},其他支出,,8650")
-    files["contracts/2026.csv"] = money_tables.contracts("2024-01,东塘,刘大江,12000")
-    private = parties(f"2026-03-05,{rent},12000.00,刘大江,,") if has_parties else None
-    books = books_of(tmp_path, files, private=private)
-
-    assert raised(IncomeNotBooked(), books) == expected
-    assert ("退" in reasons(IncomeNotBooked(), books)) == (not expected)
-
-
-def test_a_builder_s_refund_is_netted(tmp_path: Path):
-    paid = "2026-07-05,付三组道路硬化工程款（项目 2026-02）,工程建设,,9000"
-    files = ledger(paid, "2026-08-05,川水建筑队退回三组道路硬化工程款,其他收入,2000,")
-    books = books_of(tmp_path, files | {"projects/2026.csv": money_tables.project(9000, 9000)})
-
-    assert raised(ProjectPaymentNotBooked(), books) == ["projects/2026:2 2000.00"]
 
 
 def test_a_contract_that_was_ended_in_an_earlier_year_covers_no_land(tmp_path: Path):

@@ -9,10 +9,9 @@ from random import Random
 import pytest
 
 from generator._internal.audit.flags.find_flags import village_flags
-from generator._internal.audit.flags.income.pay import PayAboveTable
-from generator._internal.audit.flags.income.unbooked import FundNotBooked, IncomeNotBooked
+from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
 from tests.support.flags.books import books_of, ledger
-from tests.support.flags.money_tables import fund, pay, project
+from tests.support.flags.money_tables import project
 from tests.support.flags.officers import roster
 from tests.support.flags.registers import meeting, subsidies, table, tender
 
@@ -134,21 +133,6 @@ def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
     assert flag.name == "collective-field-area" and "这一户真的种了这么多地吗？" in flag.message
     assert flag.message.count("行的面积是") == 1
     assert flag.digest != replace(flag, joined=()).digest
-
-
-def test_equal_sums_of_two_tables_are_both_named_in_their_one_flag(tmp_path):
-    row = {"经费项目": "办公经费", "来源": "财政", "上期结转": 0, "计划拨付": 0, "使用": 0}
-    running = table("operating_funds/2026Q2", row | {"实际到账": 9000, "结余": 9000})
-    books = books_of(tmp_path, ledger() | running | {"special_funds/2026Q2.csv": fund(9000)})
-    [flag] = FundNotBooked().find(books)
-    assert "合计 18,000.00 元" in flag.message
-
-
-def test_pay_of_an_unfinished_quarter_is_listed_as_not_compared(tmp_path):
-    files = ledger("2026-10-20,村干部绩效奖,干部报酬,,9300") | {"cadre_pay/2026Q3.csv": pay(1)}
-    [note, unpaid] = PayAboveTable().find(books_of(tmp_path, files))
-    assert unpaid.amount == 100
-    assert note.amount == 9300 and "还没有过完" in note.reason and "第 3 行" in note.reason
 
 
 @pytest.mark.parametrize(

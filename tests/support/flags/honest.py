@@ -24,12 +24,12 @@ _HEADS = {
     "年租金大写,本年应收,已收,欠收,约定付款日,状态,合同类型,备注",
     "resources": "编号,主体,名称,种类,坐落,面积,发包,自用,闲置,备注",
     "projects": "项目号,主体,项目,预算,资金来源,决议,开标日,施工单位,"
-    "合同价,结算价,已付,开工日,完工日,验收日,进度,备注",
+    "合同价,结算价,已付,开工日,完工日,验收日,进度,备注,不经村账",
     "cadre_pay": "编号,主体,岗位,人数,标准,计算单位,数量,发放金额,标准依据,备注",
-    "special_funds": "编号,主体,资金名称,来源,指定用途,上期结转,收到,使用,结余,用在哪里",
+    "special_funds": "编号,主体,资金名称,来源,指定用途,上期结转,收到,使用,结余,用在哪里,不经村账",
     "debts": "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额,约定日,备注",
     "land_compensation": "编号,主体,项目,补偿种类,面积,每亩标准,收到,集体留用,分配到户,未分配,"
-    "涉及户数,户均,决定会议,成员总数,同意人数,备注",
+    "涉及户数,户均,决定会议,成员总数,同意人数,备注,不经村账",
     "subsidy": "编号,组,户主,数量,单位,标准,金额,备注",
     "welfare_list": "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月",
 }
@@ -122,7 +122,7 @@ class HonestVillage:
         lines = (f"{k}: {json.dumps(v, ensure_ascii=False, default=str)}\n" for k, v in fields.items())
         self.files[f"{name}.yaml"] = "".join(lines)
 
-    def meeting(self, day: date, topic: str, decision: str, *, is_entered: bool = True) -> str:
+    def meeting(self, day: date, topic: str, decision: str, *, is_entered: bool = True, **parts) -> str:
         """Hold a meeting; return how the clerk cites it."""
         votes = {
             "会议": "村民代表会议",
@@ -144,6 +144,7 @@ class HonestVillage:
                 主持="村委会主任",
                 决议=decision,
                 表决=[votes],
+                **parts,
             )
         return self.say(
             f"{day} 村民代表会议",
@@ -360,8 +361,12 @@ class HonestVillage:
         if self.has("let before taking office", 0.3):
             self.let("四组藕塘", "水面", 5, 700, self.officers[3], start=2022, years=8)
         if self.has("rent deferred"):
+            link = f"合同 2025-{len(self.tables['contracts/2026']) + 1:02}"
             cited = self.meeting(
-                _day(8, 20), "二组茶园承包费缓交", "二组茶园受灾，同意今年的承包费缓到 2027 年 6 月底。"
+                _day(8, 20),
+                "二组茶园承包费缓交",
+                "二组茶园受灾，同意今年的承包费缓到 2027 年 6 月底。",
+                决定=[{"事项": "茶园承包费", "结果": "缓交", "关联": link, "期限": "2027-06-30"}],
             )
             self.let(
                 "二组茶园", "园地", 16, 450, tenant(), paid=(), due=_day(6, 30), remark=f"{cited}，同意缓交"
@@ -439,6 +444,7 @@ class HonestVillage:
                 *days,
                 "已验收",
                 remark,
+                Decimal(total) if more.get("is_direct") else "",
             ]
         )
 
@@ -486,13 +492,15 @@ class HonestVillage:
                 "村卫生室改造",
                 *map(Decimal, (0, 36000, 36000, 0)),
             ]
-            self.tables["special_funds/2026Q4"].append([*row, "镇财政直接付给施工单位"])
+            self.tables["special_funds/2026Q4"].append([*row, "镇财政直接付给施工单位", 36000])
         for at, (grant, work, came, amount, used) in enumerate(self.grants, 1):
             first, last = (came.month + 2) // 3, (used.month + 2) // 3
             for quarter in range(first, last + 1):
                 sums = (quarter > first, quarter == first, quarter == last, quarter < last)
                 row = [f"X{at:02}", "村集体", grant, "县财政", work, *(Decimal(amount * on) for on in sums)]
-                self.tables[f"special_funds/2026Q{quarter}"].append([*row, work if quarter == last else ""])
+                self.tables[f"special_funds/2026Q{quarter}"].append(
+                    [*row, work if quarter == last else "", ""]
+                )
 
     def compensation(self) -> None:
         for day, work, remark, case in (
@@ -506,7 +514,7 @@ class HonestVillage:
                 )
                 sums = map(Decimal, (2, 30000, 60000, 18000, 42000, 0))
                 row = ["D01", "村集体", work, "土地补偿费", *sums, 10, Decimal(4200), cited, "", "", remark]
-                self.tables[f"land_compensation/{day}"].append(row)
+                self.tables[f"land_compensation/{day}"].append([*row, 18000 if "代管" in remark else ""])
                 if not remark:
                     self.receive(
                         day + timedelta(6), self.say(f"收{work}补偿费集体留用", "征地款"), "其他收入", 18000

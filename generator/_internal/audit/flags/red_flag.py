@@ -51,6 +51,7 @@ class RedFlag(ABC):
     title: ClassVar[str]
     question: ClassVar[str]
     rule: ClassVar[str]
+    example: ClassVar[str] = ""
     why: ClassVar[str]
     innocent: ClassVar[str]
     look_at: ClassVar[str]

@@ -53,7 +53,7 @@ class BookedSum:
         """Return whether all months are known in which the missing money may stand."""
         one = self.stated
         since, until = one.since, max(one.since, one.until)
-        if one.kind is RENT and (self.booked or self.pooled):
+        if one.kind is RENT and 12 * (self.booked + total(self.pooled)) >= one.amount:
             # Rent that comes in parts may come in any month since it was let.
             since = min(since, max(one.start, one.row.day("开始日") or one.start))
         is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
@@ -78,12 +78,6 @@ def linked_sums(books: Books, item: str) -> Sequence[BookedSum]:
     return _Sharing(books, item, guesses=False).sums
 
 
-def accounted_entries(books: Books) -> set[LedgerEntry]:
-    """Return the entries that a row of some table accounts for; ask through ``books.once``."""
-    sums = (one for item in READERS for one in booked_sums(books, item))
-    return {entry for one in sums for entry in (*one.linked, *one.guessed)}
-
-
 def _known(_books: Books) -> dict[str, Sequence[BookedSum]]:
     return {}
 
@@ -100,7 +94,8 @@ class _Sharing:
         for one in self.sums:
             entries = dict.fromkeys(entry for thing in one.stated.things for entry in of_thing(thing))
             own = [entry for entry in entries if self._counts(one.stated.kind, entry)]
-            # Entries for it alone, then those for several things, then guesses.
+            own = [e for e in own if e.day >= one.stated.start] + [e for e in own if e.day < one.stated.start]
+            # Entries for it alone, then those for several things, then guesses; of each, early ones last.
             self._own[one] = sorted(own, key=lambda e: len(self._links[e].stated_things) or inf)
         for fits in (self._is_all_of, self._is_in_time, self._is_near):
             for one in self._short:

@@ -91,6 +91,7 @@ def red_flag_pages() -> dict[str, str]:
         notes += [_("只在有不公开的目录的机器上运行。")] if kind.names_persons else []
         sections = {
             _("规则"): (kind().stated_rule, "".join(notes)),
+            **({_("例子"): (_(kind.example),)} if kind.example else {}),
             _("为什么要问"): (_(kind.why),),
             _("可能的正常原因"): (_(kind.innocent),),
             _("去看什么"): (_(kind.look_at),),

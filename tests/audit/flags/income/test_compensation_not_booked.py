@@ -33,3 +33,9 @@ def test_compensation_must_come_in_and_reach_the_households(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(CompensationNotBooked(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = CompensationNotBooked().find(village(tmp_path, *CASES["never booked"][:-1]))
+
+    assert CompensationNotBooked.example.endswith(flag.message)

@@ -43,3 +43,9 @@ def test_a_repayment_larger_than_the_debt_is_told_with_both_sums(tmp_path):
     (flag,) = DebtDiffers().find(books)
 
     assert flag.message == "还了 75,000.00 元，欠的只有 60,000.00 元，多还 15,000.00 元。"
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = DebtDiffers().find(village(tmp_path, *CASES["borrowed and not booked"][:-1]))
+
+    assert DebtDiffers.example.endswith(flag.message)

@@ -26,3 +26,9 @@ def test_dividends_are_held_against_their_plan(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(DividendDiffers(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = DividendDiffers().find(village(tmp_path, *CASES["short"][:-1]))
+
+    assert DividendDiffers.example.endswith(flag.message)

@@ -24,7 +24,7 @@ CASES = {
     "booked in the next month": (FUND, "2026-07-03,收款,财政补助,9000,,,,专项 X01", []),
     "an unlinked grant may hold it": (FUND, "2026-05-06,收款,财政补助,12000,", ["gap 9000"]),
     "running costs hide nothing": (FUND | running(12000), "2026-05-06,收款,财政补助,12000,", ["flag 9000"]),
-    "two tables ask once": (FUND | running(9000), ["flag 9000"]),
+    "two tables ask once": (FUND | running(9000), ["flag 9000", "note 9000"]),
     "two tables need it once": (FUND | running(9000), "2026-05-06,收款,财政补助,9000,,,,专项 X01", []),
     "a gift in 万元": (
         table("donations/2026Q2", GIFT, 计量单位="万元"),
@@ -48,3 +48,9 @@ def test_money_passed_on_beyond_its_receipt_is_told_with_both_sums(tmp_path):
     (flag,) = FundNotBooked().find(village(tmp_path, {}, RECEIVED, "2026-05-09,缴医保,代收代付,,9000"))
 
     assert flag.message == "代收代付的钱付出 9,000.00 元，收到的只有 4,000.00 元，多付 5,000.00 元。"
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = FundNotBooked().find(village(tmp_path, *CASES["never booked"][:-1]))
+
+    assert FundNotBooked.example.endswith(flag.message)

@@ -56,12 +56,17 @@ def test_a_table_is_held_against_linked_and_unlinked_income(case, tmp_path):
 
 @pytest.mark.parametrize(
     ("cells", "expected"),
-    [({}, "note"), ({"约定付款日": "2026-11-10"}, "flag"), ({"签订日": "2026-10-08"}, "flag")],
+    [({}, "note 8000"), ({"约定付款日": "2026-11-10"}, "flag 7700"), ({"签订日": "2026-10-08"}, "flag 7700")],
 )
 def test_three_months_of_ledger_can_lack_only_the_rent_of_their_time(cells, expected, tmp_path):
-    books = village(tmp_path, {"contracts/2026.csv": contracts(POND, **cells)}, start="2026-10")
+    books = village(
+        tmp_path,
+        {"contracts/2026.csv": contracts(POND, **cells)},
+        paid(300, "", "2026-11-02"),
+        start="2026-10",
+    )
 
-    assert outcome(IncomeNotBooked(), books) == [f"{expected} 8000"]
+    assert outcome(IncomeNotBooked(), books) == [expected]
 
 
 def test_many_equal_rents_each_need_an_entry_of_their_own(tmp_path):
@@ -87,3 +92,9 @@ def test_only_a_stated_link_reminds_the_clerk_and_it_tells_no_reader(entries, ex
         == expected
     )
     assert not [found for one in resources for found in public_warnings(one)]
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = IncomeNotBooked().find(village(tmp_path, *CASES["booked short"][:-1]))
+
+    assert IncomeNotBooked.example.endswith(flag.message)

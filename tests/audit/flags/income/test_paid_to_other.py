@@ -20,3 +20,4 @@ def test_another_payee_is_asked_about_and_never_named(payee, expected, tmp_path)
 
     assert [flag.amount for flag in flags] == expected
     assert payee not in repr(flags)
+    assert all(PaidToOther.example.endswith(flag.message) for flag in flags)

@@ -25,3 +25,9 @@ def test_pay_is_held_against_the_table_of_its_period(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(PayAboveTable(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = PayAboveTable().find(village(tmp_path, *CASES["more"][:-1]))
+
+    assert PayAboveTable.example.endswith(flag.message)

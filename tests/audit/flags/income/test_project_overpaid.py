@@ -30,3 +30,9 @@ def test_payments_are_held_against_what_was_paid_and_the_price(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(ProjectOverpaid(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = ProjectOverpaid().find(village(tmp_path, *CASES["paid twice"][:-1]))
+
+    assert ProjectOverpaid.example.endswith(flag.message)

@@ -29,3 +29,9 @@ def test_what_a_project_was_paid_is_booked_or_stated_as_paid_elsewhere(case, tmp
     files, *entries, expected = CASES[case]
 
     assert outcome(ProjectPaymentNotBooked(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = ProjectPaymentNotBooked().find(village(tmp_path, *CASES["never booked"][:-1]))
+
+    assert ProjectPaymentNotBooked.example.endswith(flag.message)

@@ -40,3 +40,9 @@ def test_what_is_let_needs_a_running_contract(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(LetWithoutContract(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = LetWithoutContract().find(village(tmp_path, *CASES["half covered"][:-1]))
+
+    assert LetWithoutContract.example.endswith(flag.message)

@@ -32,3 +32,9 @@ def test_decades_for_a_tiny_rent_need_a_meeting(case, tmp_path):
     files, *entries, expected = CASES[case]
 
     assert outcome(LongCheapLease(), village(tmp_path, files, *entries)) == expected
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = LongCheapLease().find(village(tmp_path, *CASES["30 年"][:-1]))
+
+    assert LongCheapLease.example.endswith(flag.message)

@@ -38,3 +38,9 @@ def test_a_lone_contract_is_held_against_the_other_villages(tmp_path):
     assert [(one.village, one.amount) for one in LowRent().compare(facts, villages[0].config)] == [
         ("xi", 6000)
     ]
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = LowRent().find(village(tmp_path, *CASES["under half"][:-1]))
+
+    assert LowRent.example.endswith(flag.message)

@@ -51,3 +51,9 @@ def test_a_revoked_deferral_is_said_and_cited(tmp_path):
 
     assert flag.message == "2026-06-30 该交的 6,000.00 元，表里还欠着，会议原先的决定已经撤销。"
     assert [row.stem for row in flag.rows] == ["2026", "2026-07-28", "2026-09-01"]
+
+
+def test_the_example_of_its_page_holds(tmp_path):
+    (flag,) = UnpaidRent().find(village(tmp_path, *CASES["overdue"][:-1]))
+
+    assert UnpaidRent.example.endswith(flag.message)

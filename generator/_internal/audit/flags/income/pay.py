@@ -30,6 +30,10 @@ class PayAboveTable(RedFlag):
         "一期里账上的干部报酬和误工补贴，比报酬表的合计多 {least} 元以上。"
         "记在别的类别、摘要写着干部的报酬或补贴的也算。有所属期的算在那一期；付款那一期和它前后两期少发的可以抵。"
     )
+    example = N_(
+        "巡山的误工补贴以外，又发了一笔值班的。"
+        "账上这一期发了 1,900.00 元，报酬表合计 1,000.00 元，有 900.00 元前后的表里也没有。"
+    )
     why = N_("报酬表按标准填，账上另外再发，只看一张表看不出来。")
     innocent = N_("确实出了工，表里漏填了；补发或提前发了别的季度的。")
     look_at = N_("出工记录、签领表和发放的依据。")
@@ -46,7 +50,7 @@ class PayAboveTable(RedFlag):
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
         kind = books.resources("cadre_pay")[0].period.kind
-        places = {e: _periods(books, e, kind) for e in books.payments if counts_as_pay(books, e)}
+        places = {e: _periods(books, e, kind) for e in books.payments if _is_pay(books, e)}
         paid = {period: [entry for entry, own in places.items() if own[0] == period] for period in tables}
         over = {period: total_of(paid[period]) - _stated(rows) for period, rows in tables.items()}
         whole = {period for period in tables if books.covers(period.start, period.end)}
@@ -81,8 +85,7 @@ class PayAboveTable(RedFlag):
         )
 
 
-def counts_as_pay(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether a payment is held against the table of pay."""
+def _is_pay(books: Books, entry: LedgerEntry) -> bool:
     return (
         entry.category in PAY
         or (says(entry, "paid_posts") and says(entry, "allowances"))

@@ -29,6 +29,7 @@ from generator._internal.model.table import ZERO
 
 # Guessed money beyond a sum may be a cost beside it, such as a design's fee, unless it is this share of it.
 _TELLING = Decimal("0.1")
+_Rows = list[tuple[Row, Decimal]]
 
 
 class SumFlag(RedFlag):
@@ -42,7 +43,7 @@ class SumFlag(RedFlag):
         """Yield what the ledger lacks, once however many tables state it, and what was taken on trust."""
         asked: dict[object, str] = {}
         for item in self.tables:
-            sums, unknown = self.sums(books, item), list[tuple[Row, Decimal]]()
+            sums, unknown, again = self.sums(books, item), _Rows(), _Rows()
             for one in sums:
                 missing, pooled = one.missing - self.excused(books, one), total(one.pooled)
                 unlinked = missing + (pooled if one.stated.things else ZERO)
@@ -54,6 +55,8 @@ class SumFlag(RedFlag):
                     yield self._unlinked(one)
                 elif asked.setdefault((missing, one.stated.end), item) == item:
                     yield self.lacking(books, one, missing)
+                else:
+                    again.append((one.stated.row, missing))
             # Only where the clerk can state a link is its absence worth a note.
             guessed = [
                 (e.row, share) for one in sums if one.stated.things for e, share in one.guessed.items()
@@ -61,6 +64,7 @@ class SumFlag(RedFlag):
             elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
             for said, rows in (
                 (_("{rows}有 {amount} 元账上没有找到；它可能记在的月份，账不在这里，没有比对。"), unknown),
+                (_("{rows}也少 {amount} 元，当作了别的表里已经提出的同一笔钱。"), again),
                 (_("{rows}的 {amount} 元没有写关联，是按名称、对方或金额算给「{table}」的。"), guessed),
                 (_("{rows}写明有 {amount} 元不经村账，要向付款或代管的单位核对。"), elsewhere),
             ):
@@ -127,7 +131,7 @@ class SumFlag(RedFlag):
         rows = [*(entry.row for entry in one.pooled), stated.row]
         return self.gap(rows, pooled, said, subject=subject_of_sum(stated))
 
-    def _note(self, books: Books, item: str, said: str, rows: Sequence[tuple[Row, Decimal]]) -> NotCompared:
+    def _note(self, books: Books, item: str, said: str, rows: _Rows) -> NotCompared:
         amount, table = sum((amount for _row, amount in rows), ZERO), books.resources(item)[0].item.title
         title = title_of_rows([row for row, _amount in sorted(rows, key=lambda one: -one[1])], len(rows))
         said = said.format(rows=title, amount=money(amount), table=translate_term(table))
