@@ -36,13 +36,13 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
         reason = _("{record}在 {day} 改了日期，或者补写、改写了决议、开标日，没有列为疑点。").format(
             record=correction.subject.title, day=correction.day
         )
-        yield rule.not_compared(books, reason + _changes(correction, books))._replace(names_rows=True)
+        yield rule.not_compared(books, reason + _changes(correction, books))
     for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
         if changes := _changes(correction, books):
             reason = _("{record}在 {day} 改过，没有列为疑点；别的规则只看改过以后的。").format(
                 record=correction.subject.title, day=correction.day
             )
-            yield rule.not_compared(books, reason + changes)._replace(names_rows=True)
+            yield rule.not_compared(books, reason + changes)
     if days := sorted(correction.since for correction in passed):
         reason = _(
             "公开以后的更正和更新，有 {count} 处没有列为疑点；见各份记录的「更正记录」，"
