@@ -12,12 +12,17 @@ WINNER = "川水建筑队,126000,合格"
 RENTED = table("contracts/2026", {"标的": "机动地", "承包方": "向某子", "数量": "36.40", "计量单位": "亩"})
 
 
-def outcomes(red_flag, root, files):
-    """Return "flag 1200" or "gap 1200" for each; each must be one sentence that names nobody."""
+def village(root, files):
+    """Return the books of these files, public and private, and a roster."""
     private = {n: t for n, t in files.items() if n.startswith(("subsidy", "welfare")) or ".parties" in n}
     public = {name: text for name, text in files.items() if name not in private}
+    return books_of(root, roster() | public, private=private)
+
+
+def outcomes(red_flag, root, files):
+    """Return "flag 1200" or "gap 1200" for each; each must be one sentence that names nobody."""
     found = []
-    for one in red_flag.find(books_of(root, roster() | public, private=private)):
+    for one in red_flag.find(village(root, files)):
         kind, flag = ("flag", one) if isinstance(one, Flag) else ("gap", one.gap)
         assert flag.message.count("。") == 1
         assert "向某" not in repr(flag)

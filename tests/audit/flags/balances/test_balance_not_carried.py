@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     debts,
     decision,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -35,3 +36,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(BalanceNotCarried(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = BalanceNotCarried().find(village(tmp_path, CASES["a debt appears and is repaid"][0]))
+
+    assert BalanceNotCarried.example.endswith(flag.message)

@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     farmland,
     outcomes,
     plot,
+    village,
 )
 
 CASES = {
@@ -25,3 +26,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(CollectiveFieldArea(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = CollectiveFieldArea().find(village(tmp_path, CASES["the area of the collective's field"][0]))
+
+    assert CollectiveFieldArea.example.endswith(flag.message)

@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     areas,
     farmland,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -33,3 +34,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(GrowingArea(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = GrowingArea().find(village(tmp_path, CASES["it grows every year"][0]))
+
+    assert GrowingArea.example.endswith(flag.message)

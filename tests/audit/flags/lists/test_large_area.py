@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     areas,
     farmland,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -36,3 +37,9 @@ def test_a_flag_on_a_household_keeps_its_id_when_the_next_list_comes(tmp_path):
     )
     [after] = LargeArea().find(books_of(tmp_path, {}, private=areas(60, 60)))
     assert (before.id, after.rows[0].stem) == (after.id, "2026Q1--farmland")
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = LargeArea().find(village(tmp_path, CASES["an area far above the usual"][0]))
+
+    assert LargeArea.example.endswith(flag.message)

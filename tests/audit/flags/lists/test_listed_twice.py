@@ -9,6 +9,7 @@ from tests.support.flags.registers import subsidies
 from tests.support.flags.small_cases import (
     farmland,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -26,3 +27,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(ListedTwice(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = ListedTwice().find(village(tmp_path, CASES["one household twice"][0]))
+
+    assert ListedTwice.example.endswith(flag.message)

@@ -70,3 +70,9 @@ def test_a_short_rate_keeps_its_id_and_opens_again_when_any_counted_row_changes(
 
 def test_a_means_tested_allowance_may_be_below_the_standard(tmp_path):
     assert not short_paid(tmp_path, welfare("低保", (1, 420)), [Standard("农村低保", 2026, "月", 600)])
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = short_paid(tmp_path, subsidies("2026Q1--farmland", "一组,向某子,2", "一组,向某丑,3", rate="95"))
+
+    assert RateBelowStandard.example.endswith(flag.message)

@@ -8,6 +8,7 @@ from generator._internal.audit.flags.lists.votes import VotesOutOfSight
 from tests.support.flags.small_cases import (
     election,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -21,3 +22,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(VotesOutOfSight(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = VotesOutOfSight().find(village(tmp_path, CASES["many use the carried box"][0]))
+
+    assert VotesOutOfSight.example.endswith(flag.message)

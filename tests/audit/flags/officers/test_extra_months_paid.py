@@ -8,6 +8,7 @@ from generator._internal.audit.flags.officers.extra_months import ExtraMonthsPai
 from tests.support.flags.small_cases import (
     outcomes,
     payroll,
+    village,
 )
 
 CASES = {
@@ -23,3 +24,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(ExtraMonthsPaid(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = ExtraMonthsPaid().find(village(tmp_path, CASES["four months in a quarter"][0]))
+
+    assert ExtraMonthsPaid.example.endswith(flag.message)

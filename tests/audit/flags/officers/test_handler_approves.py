@@ -8,6 +8,7 @@ from generator._internal.audit.flags.officers.taken_money import HandlerApproves
 from tests.support.flags.small_cases import (
     outcomes,
     signed,
+    village,
 )
 
 CASES = {
@@ -23,3 +24,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(HandlerApproves(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = HandlerApproves().find(village(tmp_path, CASES["one signs twice"][0]))
+
+    assert HandlerApproves.example.endswith(flag.message)

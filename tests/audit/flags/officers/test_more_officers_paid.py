@@ -9,6 +9,7 @@ from tests.support.flags.small_cases import (
     election,
     outcomes,
     payroll,
+    village,
 )
 
 CASES = {
@@ -25,3 +26,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(MoreOfficersPaid(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = MoreOfficersPaid().find(village(tmp_path, CASES["three are paid and two serve"][0]))
+
+    assert MoreOfficersPaid.example.endswith(flag.message)

@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     debts,
     outcomes,
     spent,
+    village,
 )
 
 CASES = {
@@ -29,3 +30,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(OfficerDebtor(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = OfficerDebtor().find(village(tmp_path, CASES["the director borrows"][0]))
+
+    assert OfficerDebtor.example.endswith(flag.message)

@@ -7,6 +7,7 @@ import pytest
 from generator._internal.audit.flags.officers.own_interest import OfficerOnWelfare
 from tests.support.flags.small_cases import (
     outcomes,
+    village,
     welfare,
 )
 
@@ -21,3 +22,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(OfficerOnWelfare(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = OfficerOnWelfare().find(village(tmp_path, CASES["the director"][0]))
+
+    assert OfficerOnWelfare.example.endswith(flag.message)

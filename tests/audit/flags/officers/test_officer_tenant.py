@@ -8,6 +8,7 @@ from generator._internal.audit.flags.officers.own_interest import OfficerTenant
 from tests.support.flags.small_cases import (
     outcomes,
     pond,
+    village,
 )
 
 CASES = {
@@ -22,3 +23,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(OfficerTenant(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = OfficerTenant().find(village(tmp_path, CASES["the director rents"][0]))
+
+    assert OfficerTenant.example.endswith(flag.message)

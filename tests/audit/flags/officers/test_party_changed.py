@@ -8,6 +8,7 @@ from generator._internal.audit.flags.officers.changed_parties import PartyChange
 from tests.support.flags.small_cases import (
     outcomes,
     replaced,
+    village,
 )
 
 CASES = {
@@ -22,3 +23,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(PartyChanged(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = PartyChanged().find(village(tmp_path, CASES["the payee was an officer"][0]))
+
+    assert PartyChanged.example.endswith(flag.message)

@@ -10,6 +10,7 @@ from tests.support.flags.small_cases import (
     WINNER,
     auction,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -27,3 +28,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(BetterOfferLost(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = BetterOfferLost().find(village(tmp_path, CASES["a cheaper offer lost"][0]))
+
+    assert BetterOfferLost.example.endswith(flag.message)

@@ -9,6 +9,7 @@ from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     outcomes,
     road,
+    village,
 )
 
 CASES = {
@@ -22,3 +23,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(BuilderNotWinner(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = BuilderNotWinner().find(village(tmp_path, CASES["another firm builds"][0]))
+
+    assert BuilderNotWinner.example.endswith(flag.message)

@@ -11,6 +11,7 @@ from tests.support.flags.small_cases import (
     decision,
     outcomes,
     road,
+    village,
 )
 
 CASES = {
@@ -28,3 +29,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(ContractAboveOffer(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = ContractAboveOffer().find(village(tmp_path, CASES["both records have the higher price"][0]))
+
+    assert ContractAboveOffer.example.endswith(flag.message)

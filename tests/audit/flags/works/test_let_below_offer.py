@@ -9,6 +9,7 @@ from tests.support.flags.small_cases import (
     auction,
     outcomes,
     pond,
+    village,
 )
 
 CASES = {
@@ -21,3 +22,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(LetBelowOffer(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = LetBelowOffer().find(village(tmp_path, CASES["signed for less"][0]))
+
+    assert LetBelowOffer.example.endswith(flag.message)

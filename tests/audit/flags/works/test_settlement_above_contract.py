@@ -10,6 +10,7 @@ from tests.support.flags.small_cases import (
     decision,
     outcomes,
     road,
+    village,
 )
 
 CASES = {
@@ -41,3 +42,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(SettlementAboveContract(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = SettlementAboveContract().find(village(tmp_path, CASES["settled for more"][0]))
+
+    assert SettlementAboveContract.example.endswith(flag.message)

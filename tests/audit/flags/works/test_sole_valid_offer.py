@@ -10,6 +10,7 @@ from tests.support.flags.small_cases import (
     WINNER,
     auction,
     outcomes,
+    village,
 )
 
 CASES = {
@@ -28,3 +29,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(SoleValidOffer(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = SoleValidOffer().find(village(tmp_path, CASES["the rival is not qualified"][0]))
+
+    assert SoleValidOffer.example.endswith(flag.message)

@@ -9,6 +9,7 @@ from tests.support.flags.registers import tender
 from tests.support.flags.small_cases import (
     outcomes,
     parts,
+    village,
 )
 
 CASES = {
@@ -28,3 +29,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(SplitWorks(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = SplitWorks().find(village(tmp_path, CASES["two ends of a road"][0]))
+
+    assert SplitWorks.example.endswith(flag.message)

@@ -10,6 +10,7 @@ from tests.support.flags.small_cases import (
     outcomes,
     road,
     spent,
+    village,
 )
 
 CASES = {
@@ -28,3 +29,9 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_misuse_is_told_from_honest_records(tmp_path, files, expected):
     assert outcomes(StartBeforeTender(), tmp_path, files) == expected
+
+
+def test_the_pages_example_holds(tmp_path):
+    [flag] = StartBeforeTender().find(village(tmp_path, CASES["work began first"][0]))
+
+    assert StartBeforeTender.example.endswith(flag.message)

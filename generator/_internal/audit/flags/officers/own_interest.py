@@ -48,6 +48,9 @@ class OfficerBuilder(RedFlag):
         "付给本人、不是工程款、又不到 {passed_on} 元的，当作报销，不问。"
         "报酬、慰问、分红、补偿和借还款不算。"
     )
+    example = N_(
+        "修路的施工单位一栏，写的是村主任的姓名。施工或收款的一方和一位村干部同名，涉及 126,000.00 元。"
+    )
     why = N_("发包、验收和付款都由干部决定；自己承揽，就没有人替村里讲价。")
     innocent = N_("同名的另一个人；事先申报，会议表决同意了。")
     look_at = N_("合同上的签字和营业执照，收款账户是谁的，会议记录里有没有说明。")
@@ -90,9 +93,8 @@ class OfficerBuilder(RedFlag):
                 continue
             sells = any(x.is_seller for x, _officer in shown) or (officer.name in payee and is_office(payee))
             is_works = entry.category == "工程建设" or "projects" in items
-            is_large = (
-                entry.amount >= self.passed_on and bool(payee or shown) and link.category not in _OWN_MONEY
-            )
+            # Without a category, it may as well be his pay.
+            is_large = entry.amount >= self.passed_on and bool(entry.category and (payee or shown))
             if (is_asked := sells or is_works or is_large) or entry.amount >= self.least:
                 yield _Job(officer, entry.row, entry.day, entry.amount), is_asked
 
@@ -115,6 +117,9 @@ class OfficerTenant(RedFlag):
     rule = N_(
         "合同的承包方里有签订时在任的村干部的姓名，「关系」却是「无」或空着。"
         "写着近亲属、承包方却正是干部本人的，也问。金额是年租金，没有写的用合同总额。"
+    )
+    example = N_(
+        "村主任在任时承包了鱼塘，「关系」写的是「无」。承包方和一位村干部同名，「关系」没有写村干部。"
     )
     why = N_("自己把村里的东西租给自己，价钱、年限和催租都是自己说了算。")
     innocent = N_("同名的另一个人；当干部以前就承包了。")
@@ -150,6 +155,7 @@ class OfficerOnWelfare(RedFlag):
         "救助名单上的户主和在任的村干部同名，写作「某某户」「某某之妻」的也算。"
         "同名的是别的组的组长的，不问。金额是这一户在各期名单上的合计。"
     )
+    example = N_("低保名单上有村主任的姓名。户主一栏里有一位村干部的姓名，这一户共领 1,200.00 元。")
     why = N_("名单由村里评议上报，干部容易把自己写进去。")
     innocent = N_("同名的另一个人；家里确实困难，已经备案。")
     look_at = N_("乡镇民政的备案表和家庭经济状况核对报告。")
