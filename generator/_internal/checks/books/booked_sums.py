@@ -123,7 +123,8 @@ class _Sharing:
         # If one row lacks just what the table lacks, it is likely the one.
         lacking = sum(one.missing for one in short) - sum(map(self._left, pool))
         short.sort(key=lambda one: (one.missing == lacking, one.stated.start, one.missing))
-        for fits in (self._is_in_time, self._is_near):
+        # Another year's rent is this year's only by a link, its period or its amount.
+        for fits in (self._is_in_time,) if kind is RENT else (self._is_in_time, self._is_near):
             for one in (one for one in short if one.missing):
                 pool = [entry for entry in pool if self._left(entry)]
                 free = (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e))

@@ -38,6 +38,7 @@ CASES = {
     "another's rent hides nothing": (TWO, paid(16000), ["flag 8000"]),
     "one entry for two": (TWO, paid(16000, "合同 2024-03；合同 2024-04"), []),
     "unlinked and enough": (RENT, paid(9000, ""), ["gap 8000"]),
+    "unlinked and of last year": (RENT, paid(9000, "", day="2025-12-17"), ["flag 8000"]),
     "unlinked and too little": (RENT, paid(1000, ""), ["flag 7000"]),
     "guesses make one note": (TWO, "2026-03-02,二组鱼塘,发包收入,8000,", paid(8000, ""), ["note 16000"]),
     "sold": (SOLD, ["flag 3000"]),
