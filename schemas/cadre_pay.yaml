@@ -39,7 +39,6 @@ disclosure:
       also:
         - {where: {计算单位: [月, 年]}, say: "不论是不是村干部都算在里面：{岗位:list}。"}
         - {over: year, where: {计算单位: [月, 年]}, say: "共发 {发放金额:sum}。"}
-      remark: 只算计算单位写作「月」或「年」的行。
       heading: 按月、按年领的报酬
       figure: "发放金额:sum"
       lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
@@ -55,7 +54,6 @@ disclosure:
         - {say: "每人领了 {数量}。"}
         - {where: {数量: ["0", "0.5", "1", "1.5", "2", "2.5"]}, say: 这一期没有领满三个月。}
         - {over: year, say: "这个岗位共领 {发放金额:sum}。"}
-      remark: 共领的数只算岗位写作这个名称的行；这些行里如有奖金、补贴，也算在里面。
       heading: 每人每月
       figure: 标准
     yearly_post:
@@ -68,7 +66,6 @@ disclosure:
       also:
         - {say: "这一期 {人数}，共领 {发放金额:sum}。"}
         - {over: year, say: "这个岗位共领 {发放金额:sum}。"}
-      remark: 共领的数只算岗位写作这个名称的行；这些行里如有奖金、补贴，也算在里面。
       heading: "每人每{计算单位}"
       figure: 标准
     post_in_rows:
@@ -80,7 +77,6 @@ disclosure:
       say: "{岗位}的报酬有 {count}，共领 {发放金额:sum}。"
       also:
         - {over: year, say: "这个岗位共领 {发放金额:sum}。"}
-      remark: 这几项可能是同一个人领的，也可能是不同的人。共领的数只算岗位写作这个名称的行；这些行里如有奖金、补贴，也算在里面。
       heading: 这一期共领
       figure: "发放金额:sum"
       lines: {title: 每一项, by: 编号, label: "{岗位}", figure: 发放金额, qualifiers: [{say: "{主体}"}, {say: "{人数}"}, {say: "每人 {数量}"}], note: "每人每{计算单位} {标准}", out: true}

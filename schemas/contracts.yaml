@@ -53,7 +53,6 @@ disclosure:
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
         - {having: 欠收, say: "{标的:list}还有 {欠收:sum}没有收到。"}
-      remark: 这是合同表里写的数；以前年度的旧欠，还要看「债权债务」和「应收款」。
       heading: "{year} 年已收"
       figure: "已收:sum"
       lines:
@@ -80,7 +79,6 @@ disclosure:
         - {say: "从 {开始日}起。"}
         - {say: "到期日是 {到期日}。"}
         - {where: {状态: [已到期, 已终止]}, say: "合同{状态}。"}
-      remark: 这是合同表里写的数；以前年度的旧欠，还要看「债权债务」和「应收款」。
       heading: 年租金
       figure: 年租金
     arrears:
@@ -90,7 +88,6 @@ disclosure:
       time: record
       say: "{标的:list}还有 {欠收:sum}没有收到。"
       none: 表里没有记着本年欠收的承包费和租金。
-      remark: 这是合同表里写的数；以前年度的旧欠，还要看「债权债务」和「应收款」。
       heading: "{year} 年还没有收到"
       figure: "欠收:sum"
       lines: {title: 该向谁收, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}"}

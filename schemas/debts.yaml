@@ -90,7 +90,6 @@ disclosure:
       say: "{主体:list}欠{对方} {期末余额:sum}，是{事由:list}。"
       also:
         - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "表里写的还款日是 {约定日:list}。"}
-      remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
       heading: "{主体:list}欠{对方}"
       figure: "期末余额:sum"
     debtor:
@@ -101,7 +100,6 @@ disclosure:
       time: end
       where: {种类: [应收款, 其他债权]}
       say: "{对方}欠{主体:list} {期末余额:sum}，是{事由:list}。"
-      remark: 这里只算「债权债务」表里记的；今年的承包费交了没有，看「承包租赁合同」。
       heading: "{对方}欠{主体:list}"
       figure: "期末余额:sum"
     repaid:
@@ -112,7 +110,6 @@ disclosure:
       time: end
       where: {种类: [借款, 应付款, 其他债务], 期末余额: ["0"]}
       say: "{主体}欠{对方}的{事由}，余额是 {期末余额}。"
-      remark: 这里只算「债权债务」表里记的；工程的合同款付了多少，看「工程项目」。
   laws:
     sums: {rules: [{is: 期末余额, of: [期初余额, 本期增加], less: [本期减少]}]}
     continuity: {by: [主体, 编号], opening: 期初余额, closing: 期末余额}

@@ -31,6 +31,8 @@ disclosure:
     total:
       asked: [征地款一共多少钱, 征地款来了多少钱, 征地款怎么分的, 征地一共补了多少钱, 占地赔了多少钱, 征地补偿一共多少, 卖地的钱去哪了, 征地款分了没有]
       say: "征地收到补偿 {收到:sum}：分到户 {分配到户:sum}，集体留用 {集体留用:sum}，还没有分 {未分配:sum}。"
+      also:
+        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
       heading: 收到征地补偿
       figure: "收到:sum"
       lines: {title: 各种补偿, by: 补偿种类, figure: "收到:sum", note: "分到户 {分配到户:sum}"}

@@ -60,6 +60,7 @@ disclosure:
       also:
         - {say: "决议：{决议:brief}。"}
         - {part: 表决, rows: each, say: "{会议}实到 {实到}，同意 {同意}，反对 {反对}，弃权 {弃权}。"}
+      lines: {title: 决定的事项, part: 决定, by: 事项, qualifiers: [{say: "{结果}"}, {say: "{金额}"}, {say: "到 {期限}"}]}
   laws:
     majority: {votes: 表决, households: 户代表, notice: 通知日, urgent: 紧急, is_urgent: 是}
     date_order: {rules: [{dates: [通知日, 会议日, 公布日]}, {dates: [会议日, 落实期限]}]}

@@ -18,6 +18,7 @@ disclosure:
   applies_to: [village, community, township, county]
   reminders:
     - {until: 截止日, say: "{标题}"}
+    - {"on": 举行日, say: "{标题}"}
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
   answers:
     notice:
@@ -25,4 +26,5 @@ disclosure:
       asked: [最近有什么通知, 村里有什么事, 最新公告, "{标题}什么时候截止"]
       say: "{span}，{发布}发出通知：{标题}。"
       also:
-        - {say: "办理、开会或截止的日子是 {截止日}。"}
+        - {say: "日子定在 {举行日}。"}
+        - {say: "截止日是 {截止日}。"}

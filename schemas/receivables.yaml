@@ -38,7 +38,6 @@ disclosure:
       having: 尚欠
       time: record
       say: "{对方}欠{主体:list} {尚欠:sum}，是{事由:list}。"
-      remark: 这里只算「应收款」表里记的；后来还了没有，看「债权债务」。
       heading: "{对方}欠{主体:list}"
       figure: "尚欠:sum"
   laws:

@@ -67,7 +67,6 @@ disclosure:
         - {where: {组织: [居民委员会]}, say: "{组织}的{职务}是{姓名:list}。"}
         - {where: {组织: [村民小组]}, say: "{组织}的{职务}是{姓名:list}。"}
         - {where: {组织: [居民小组]}, say: "{组织}的{职务}是{姓名:list}。"}
-      remark: 各人哪天任职、哪天届满，看名册。
   laws:
     counts: {rules: [{stated: 总人数, part: 名单, by: [姓名]}]}
     date_order: {rules: [{part: 名单, dates: [任职日, 届满日]}]}

@@ -66,7 +66,7 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
     ],
 )
 def test_a_sentence_is_said_only_as_far_as_the_cells_prove_it(county, answer: str, rows: str, said: str):
-    assert wells(county, answer, {"09": rows}).sentence == f"2026年9月，{said}"
+    assert wells(county, answer, {"09": rows}).with_details == f"2026年9月，{said}"
 
 
 def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
@@ -74,12 +74,8 @@ def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
 
     answer = wells(county, '{over: year, say: "共 {水费:sum}。"}', months)
 
-    assert answer.sentence == "2026 年 2 月、4 至 5 月，共 13 万元。"
-    assert answer.remarks == (
-        "2026年6月的还没有公开，这里是在它以前的情况。",
-        "2026年3月 集体供水待更正，没有算在里面。",
-        "1 月没有表，没有算在里面。",
-    )
+    assert answer.with_details == "2026 年 2 月、4 至 5 月，共 13 万元。"
+    assert answer.remarks == ("2026年3月 集体供水待更正，没有算在里面。",)
 
 
 @pytest.mark.parametrize(("before", "said"), [("08", "水费比上一期少 2 万元。"), ("07", "")])
@@ -88,13 +84,13 @@ def test_a_period_is_compared_only_with_the_one_just_before(county, before: str,
 
     answer = wells(county, rule, {before: "一组,,3,,,\n", "09": "一组,,1,,,\n"})
 
-    assert answer.sentence == f"2026年9月，共 1 万元。{said}"
+    assert answer.with_details == f"2026年9月，共 1 万元。{said}"
 
 
 def test_an_answer_says_that_a_later_period_is_held_back(county):
     answer = wells(county, SUM, {"08": "一组,,1,,,\n", "09": "一组,,二,,,\n"})
 
-    assert answer.sentence == "2026年8月，共 1 万元。"
+    assert answer.with_details == "2026年8月，共 1 万元。"
     assert answer.remarks == ("2026年9月 集体供水待更正，这里是在它以前的情况。",)
 
 
@@ -107,7 +103,7 @@ def test_a_later_nil_declaration_takes_the_lead(county):
 def test_one_of_several_files_of_a_period_is_not_given_for_the_whole(county):
     answer = wells(county, SUM, {"09--east": "一组,,1,,,\n", "09--west": "一组,,1,,,\n二组,,2,,,\n"})
 
-    assert answer.sentence == "2026年9月（第 1 份），共 1 万元。"
+    assert answer.with_details == "2026年9月（第 1 份），共 1 万元。"
     assert answer.remarks == ("这一期有 2 张表，这里只算其中一张。",)
 
 
@@ -183,19 +179,10 @@ def test_a_payment_that_was_reversed_is_not_the_largest(county: SmallCounty):
 
     year = {answer.name: answer for answer in year_answers(county.book(), 2026)}
 
-    assert year["year_largest"].sentence == "2026 年 8 至 9 月，最大一笔支出是 9 月 3 日「纸{}」50 元。"
-    assert year["large"].sentence == "2026 年 8 至 9 月，没有 10,000 元以上的支出。"
+    assert year["year_largest"].with_details == "2026 年 8 至 9 月，最大一笔支出是 9 月 3 日「纸{}」50 元。"
+    assert year["large"].with_details == "2026 年 8 至 9 月，没有 10,000 元以上的支出。"
     assert year["year"].value == 50
     assert year["year"].remarks[0] == "1 至 7 月没有表，没有算在里面。"
-
-
-def test_a_reversal_cancels_the_payment_that_it_names_among_several_of_its_amount(county: SmallCounty):
-    rows = [("修桥", "工程建设", 20_000), ("修路", "工程建设", 20_000), ("修渠", "工程建设", 20_000)]
-    books_of(county, {"2026-08": [*rows, ("冲修路", "工程建设", -20_000)]})
-
-    year = {answer.name: answer for answer in year_answers(county.book(), 2026)}
-
-    assert [line.label for line in year["large"].lines] == ["修桥", "修渠"]
 
 
 def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: SmallCounty):
@@ -203,8 +190,8 @@ def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: Smal
     books_of(county, {**months, "2026-01": [("纸", "办公费", 130)]})
     book = county.book(date(2026, 2, 20))
 
-    assert year_answers(book, 2026)[0].sentence.endswith("和 2025 年同期比，收入一样，支出多 30 元。")
-    assert year_answers(book, 2025)[0].sentence == "2025 年全年，收入 0 元，支出 1,200 元。"
+    assert year_answers(book, 2026)[0].with_details.endswith("和 2025 年同期比，收入一样，支出多 30 元。")
+    assert year_answers(book, 2025)[0].with_details == "2025 年全年，收入 0 元，支出 1,200 元。"
     assert year_answers(book, 2024) == ()
     assert [one.value for one in village_answers(book) if "去年村里花了多少钱" in one.asked] == [1200]
 
@@ -219,8 +206,8 @@ def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallC
 
     balance, month, *_others = item_answers(county.book(), "finance")
 
-    assert balance.sentence == "到 2026 年 10 月 2 日，账上结余 89,900 元。"
-    assert month.sentence.startswith("2026年10月（记到 2026 年 10 月 2 日），收入 0 元，支出 100 元。")
+    assert balance.with_details == "到 2026 年 10 月 2 日，账上结余 89,900 元。"
+    assert month.with_details.startswith("2026年10月（记到 2026 年 10 月 2 日），收入 0 元，支出 100 元。")
 
 
 def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites):

@@ -72,7 +72,7 @@ def chosen(path: Path, said: dict, part: str = "") -> list[dict[str, str]]:
     for name, words in where.items():
         rows = [row for row in rows if re.sub(r"^0\.0+$", "0", row.get(name, "")) in words]
     if "having" in said:
-        rows = [row for row in rows if Decimal(row[said["having"]] or 0) > 0]
+        rows = [row for row in rows if Decimal(row.get(said["having"]) or 0) > 0]
     return [row for row in rows if row[said["this_year"]][:4] == year] if "this_year" in said else rows
 
 
@@ -180,11 +180,11 @@ def checked_in(book) -> Iterator[tuple[str, str]]:
             for key, wanted, figure, lines in expectations(path, schema, rule):
                 answer = answers.get(f"{name}/{key}" if key else name)
                 assert answer is not None, (resource.path, name, key)
-                assert re.search(".*".join(map(as_printed, wanted)), answer.sentence), (
+                assert re.search(".*".join(map(as_printed, wanted)), answer.with_details), (
                     wanted,
-                    answer.sentence,
+                    answer.with_details,
                 )
-                assert answer.span in answer.sentence and path.name[:4] in answer.span
+                assert answer.span in answer.with_details and path.name[:4] in answer.span
                 assert [answer.value] == (figure or [None]), answer
                 assert sum(line.value or 0 for line in answer.lines) == lines, answer
                 yield resource.item.name, name
@@ -238,7 +238,7 @@ def test_the_ledger_s_answers_have_the_figures_of_the_files(books):
     assert {name: answer.value for name, answer in year.items()} == expected
     assert [line.value for line in year["large"].lines] == large
     assert [line.value for line in year["year_largest"].lines] == paid[:5]
-    assert year["year"].sentence.startswith(f"2026 年 1 至 9 月，收入 {expected['income']:,} 元")
+    assert year["year"].with_details.startswith(f"2026 年 1 至 9 月，收入 {expected['income']:,} 元")
     now = {answer.name: answer for answer in item_answers(book, "finance")}
     balances = {(row["主体"], row["账户"]): Decimal(row["结余"]) for row in rows_of(files[-1])}
     assert now["balance"].value == sum(balances.values()) == sum(line.value for line in now["balance"].lines)
@@ -268,7 +268,7 @@ def test_everyday_questions_are_answered_as_a_villager_means_them(books):
         ("election", "term"): "任期到 2031 年 4 月 17 日",
         ("contracts", "contract/2025-06"): "承包方是六组养殖户。承包方是村干部近亲属。一年 3,800 元",
     }.items():
-        assert words in said[key].sentence
+        assert words in said[key].with_details
     assert len(said) == len(village_answers(books["qingshi"]))
 
 

@@ -40,23 +40,6 @@ def test_the_dividend_is_readable_with_its_day_and_source_and_is_no_promise(site
     assert "往年" not in page.text
 
 
-def test_a_cap_in_a_plan_s_words_stands_before_the_dividend(county: SmallCounty):
-    capped = village_page(county, PLAN.replace("分红转入", "每户最多算 6 份。分红转入"))
-
-    said = "这一项写着「每户最多算 6 份」，合不合、算几份，要问村里。{number} 份都能算的话："
-    assert capped.values("data-limit") == [said]
-    assert village_page(county, PLAN).values("data-limit") == []
-
-
-@pytest.mark.parametrize(
-    "words", ["新迁入的减半发放", "欠承包费的先抵扣", "外嫁的不参加分红", "死亡的按八折发"]
-)
-def test_words_that_lessen_a_dividend_stand_before_it(county: SmallCounty, words: str):
-    [limit] = village_page(county, PLAN.replace("分红转入", f"{words}。分红转入")).values("data-limit")
-
-    assert limit.startswith(f"这一项写着「{words}」")
-
-
 def test_the_plan_s_own_page_calculates_and_prints_its_text_once(sites):
     page = Parsed(page_at(sites["qingshi"], "distribution/2025/").content)
 
@@ -139,26 +122,6 @@ def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCo
     text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
 
     assert "只在 2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
-
-
-@pytest.mark.parametrize(
-    ("who", "how", "quoted"),
-    [
-        ("普通农户及种植50亩以上的大户", "", "「普通农户及种植50亩以上的大户」"),
-        ("不足五十亩的散户", "", "「不足五十亩的散户」"),
-        ("农户，每户最多补10亩", "", "「农户，每户最多补10亩」"),
-        ("3 人以上的户", "每户 500 元封顶", "「3 人以上的户」、「每户 500 元封顶」"),
-        ("一组农户", "11 月底前报面积", ""),
-    ],
-)
-def test_a_limit_in_words_is_quoted_and_never_applied(county: SmallCounty, who, how, quoted):
-    page = county_page(
-        county, y2026=f"编号,项目,对象,标准,单位,文件,咨询,怎样申请\nB1,补贴,{who},230,亩,,,{how}\n"
-    )
-
-    said = f"这一项写着{quoted}，合不合、算几亩，要问村里。{{number}} 亩都能算的话："
-    assert page.values("data-limit") == ([said] if quoted else [])
-    assert page.values("data-rate") == ["230"]
 
 
 def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county: SmallCounty, browser):

@@ -116,8 +116,8 @@ def test_search_is_offered_the_approvals_and_the_guides(books):
     answers = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
 
     # 120 + 120 + 90 + 100
-    assert "4 户，合计 430 平方米" in answers["homesteads", "summary"].sentence
+    assert "4 户，合计 430 平方米" in answers["homesteads", "summary"].with_details
     assert "3 号建设窗口" in answers["homesteads", "guide/apply"].lines[0].note
-    assert "三日内答复" in answers["petitions", "guide/reply"].sentence
+    assert "三日内答复" in answers["petitions", "guide/reply"].with_details
     assert answers["petitions", "guide/reply"].remarks == ("可以不留名（示范县村务问询办法）。",)
     assert answers["election", "guide/proxy"].source == "《村民委员会组织法》第十八条"

@@ -65,8 +65,8 @@ def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(boo
     }
 
     assert told["qingshi"] == [
-        ("10 月 25 日起", "发分红，每份 50 元（有说明）"),
-        ("10 月 26 日截止", "村口 3 号门面公开招租（原文另有日期）"),
+        ("10 月 25 日起", "发分红，每份 50 元"),
+        ("10 月 26 日截止", "村口 3 号门面公开招租"),
         ("10 月 29 日截止", "核对高龄津贴名单"),
         ("10 月 30 日截止", "核对低保特困救助公示名单"),
         ("10 月 12 日", "更正了2026年 年度收支计划"),
@@ -80,7 +80,7 @@ def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     told = {day: home_view(county.book(date(2026, 9, day)), digest="").week for day in range(1, 31)}
     notes = {day: line.note for day, lines in told.items() for line in lines if line.title == "修渠报名"}
 
-    assert [day for day, note in notes.items() if note == "另有通知"] == list(range(1, 6))
+    assert [day for day, note in notes.items() if note == "9 月 1 日的通知"] == list(range(1, 6))
     assert [day for day, note in notes.items() if "截止" in note] == list(range(6, 21))
 
 

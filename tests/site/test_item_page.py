@@ -131,11 +131,11 @@ def test_a_category_says_nothing_of_what_a_list_of_persons_holds(sites):
     assert "公示至 10 月 30 日" in text and "4,580" not in text and "5 户" not in text and "7,200" not in text
 
 
-def test_the_articles_of_the_rule_book_are_named_by_everyday_words_on_the_page_of_its_category(books):
+def test_the_articles_of_the_rule_book_are_linked_by_their_titles_alone(books):
     book = books["qingshi"]
     jumps = {
         title: (url, words) for url, title, words in rule_book_jumps(book, book.latest_item("village_rules"))
     }
 
-    assert jumps["牲畜管护"] == ("qingshi/village_rules/2026/#a9", "养猪、养鸡")
+    assert jumps["牲畜管护"] == ("qingshi/village_rules/2026/#a9", "")
     assert rule_book_jumps(book, book.latest_item("finance")) == ()

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 import yaml
 
-from generator._internal.site.answers.village_answers import item_answers, resource_answers, village_answers
+from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
 from generator._internal.site.village.home_page import week_lines
 from tests.support.pages.answers import PLAN, answers, put
@@ -36,7 +36,7 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 
     (card,) = calculator_of(book, *current_standards(book)).cards
 
-    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）（有说明）"
+    assert week_lines(book)[0].title == f"发分红，每份 50 元（{name}）"
     assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
     assert card.title.endswith(f"{name}）") and card.title.count("集体") == 1
 
@@ -73,29 +73,6 @@ def notice(county: SmallCounty, text: str, title: str = "认证") -> None:
 @pytest.mark.parametrize(
     "text",
     [
-        "10月29日上午镇里来人集中办理，只办这半天",
-        "65岁以上老人10月29日上午空腹到村卫生室体检",
-        "10月29日8点至11点登记，过期不候",
-        "请10月29日前往3组办理，办理前带好证件",
-        "2026-10-29上午办理",
-        "29日上午办理",
-        "10月25日报名截止，10月29日办理",
-    ],
-)
-def test_the_day_on_which_something_happens_is_quoted_and_is_no_deadline(county: SmallCounty, text: str):
-    notice(county, text)
-    book, later = county.book(date(2026, 10, 20)), county.book(date(2026, 11, 20))
-
-    assert [(one.note, one.title) for one in week_lines(book) if one.day] == [
-        ("10 月 29 日", f"认证（原文：「{text}」）")
-    ]
-    assert text in resource_answers(book, book.items["notice"][0])[0].in_short
-    assert "日子已过" in resource_answers(later, later.items["notice"][0])[0].span
-
-
-@pytest.mark.parametrize(
-    "text",
-    [
         "10月29日下午5点以前办完",
         "办理时间到10月29日为止",
         "10月20日至29日办理",
@@ -109,12 +86,6 @@ def test_a_deadline_stays_one_if_the_text_bears_it_out_or_is_silent(county: Smal
     notice(county, text)
 
     assert week_lines(county.book(date(2026, 10, 20)))[0].note == "10 月 29 日截止"
-
-
-def test_an_outage_of_one_day_does_not_last_until_that_day(county: SmallCounty):
-    notice(county, "10月29日8点至18点停水", "停水通知")
-
-    assert week_lines(county.book(date(2026, 10, 20)))[0].note == "10 月 29 日"
 
 
 @pytest.mark.parametrize(
@@ -132,26 +103,6 @@ def test_a_year_s_pay_needs_most_of_a_year_paid_without_a_gap(county: SmallCount
         for period in periods:
             put(county, f"cadre_pay/{period}", f"1,村委会,{post},2,800,月,3,4800,,")
 
-    said = answers(county, "cadre_pay")["post/护林员"].sentence
+    said = answers(county, "cadre_pay")["post/护林员"].with_details
 
     assert ("一年是 9,600" in said) == has_year and "共领 4,800 元" in said
-
-
-def test_a_post_with_two_rates_has_no_single_headline(county: SmallCounty):
-    rows = ("1,村委会,村支书（7月）,1,3000,月,1,3000,,", "2,村委会,村支书（8-9月调标）,1,3600,月,2,7200,,")
-    put(county, "cadre_pay/2026Q3", *rows, "3,村委会,副支书,1,2000,月,3,6000,,")
-
-    said = answers(county, "cadre_pay")
-
-    assert [one.value for name, one in said.items() if name.startswith("post/")] == [None, None, 2000]
-    assert "3,600 元（村支书（8-9月调标））" in said["post/村支书（7月）"].in_short
-
-
-def test_every_answer_on_a_year_names_the_months_that_have_no_table_yet(county: SmallCounty):
-    rows = "001,2026-06-01,,期初,村集体,银行,期初,,,900,\n002,2026-06-05,,买纸,村集体,银行,办公费,,100,800,\n"
-    county.put("finance/2026-06.csv", LEDGER + rows)
-
-    said = {one.name: one for one in village_answers(county.book(date(2026, 12, 29)))}
-
-    for name in ("year", "income", "spending", "spending_on/办公费"):
-        assert said[name].in_short.count("7 至 11 月还没有表") == 1

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from tests.support.pages.answers import answers, put
+from tests.support.pages.answers import answers
 from tests.support.pages.drawing import SmallCounty
 
-FUNDS = "编号,主体,资金名称,来源,指定用途,上期结转,收到,使用,结余,用在哪里\n"
 RELIEF = "编号,接收日,种类,名称,来源,单位,上期结存,接收,使用,结存,折合金额,用途,发放日,保管,核对\n"
 GIFTS = "编号,主体,收到日,捐赠方,款物,计量单位,上期结存,收到,使用,结存,折价,用在哪里\n"
 CONTRACTS = (
@@ -15,24 +14,7 @@ CONTRACTS = (
 TERM = "2023-01-01,2023-01-01,2032-12-31"
 
 
-def test_a_fund_s_earlier_tranche_under_another_number_is_mentioned(county: SmallCounty):
-    county.put(
-        "special_funds/2026Q2.csv",
-        FUNDS
-        + "S1,村集体,衔接资金,县财政,修路,0,900,900,0,\nS2,村集体,厕改资金,县财政,改厕,0,300,100,200,\n",
-    )
-    county.put(
-        "special_funds/2026Q3.csv",
-        FUNDS + "S2,村集体,厕改资金,县财政,改厕,200,0,50,150,\nS3,村集体,衔接资金,县财政,大棚,0,400,0,400,\n",
-    )
-
-    said = answers(county, "special_funds")
-
-    assert "2026年第二季度的表里另有衔接资金，没有算在里面。" in said["fund/S3"].omissions
-    assert "另有" not in said["fund/S2"].in_short + said["summary"].in_short
-
-
-def test_relief_that_stands_only_in_an_earlier_quarter_is_mentioned(county: SmallCounty):
+def test_relief_of_an_earlier_quarter_is_in_the_year_s_sum(county: SmallCounty):
     county.put(
         "relief_funds/2026Q2.csv",
         RELIEF + "JZ-01,2026-06-10,资金,洪灾救助款,县里,元,0,500,500,0,,受灾户,,甲,乙\n"
@@ -44,8 +26,7 @@ def test_relief_that_stands_only_in_an_earlier_quarter_is_mentioned(county: Smal
 
     said = answers(county, "relief_funds")["summary"]
 
-    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元（含以前几期的洪灾救助款）。" in said.sentence
-    assert "2026年第二季度的表里另有大米，没有算在里面。" in said.omissions
+    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元。" in said.with_details
 
 
 def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCounty):
@@ -58,8 +39,8 @@ def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCoun
 
     said = answers(county, "donations")["summary"]
 
-    assert "其中捐款 100 元。写了折价的，合计 30 元" in said.sentence
-    assert "动用捐款 1 笔，共 300 元。" in said.sentence
+    assert "其中捐款 100 元。写了折价的，合计 30 元" in said.with_details
+    assert "动用捐款 1 笔，共 300 元。" in said.with_details
     assert (said.lines[0].label, said.lines[0].note) == ("修路捐款", "上期结存 500 元，用了 300 元，修路")
 
 
@@ -73,17 +54,5 @@ def test_a_contract_s_answers_say_what_is_written_and_what_is_blank(county: Smal
 
     said = answers(county, "contracts")
 
-    assert "「本年应收」没有写，已收 3,000 元。" in said["contract/A"].sentence
-    assert "本年应收 7,000 元，「已收」没有写。" in said["contract/B"].sentence
-    assert "表里另有关系是「无」的 2 条。" in said["relatives"].omissions
-
-
-def test_overdue_money_is_named_where_other_money_was_told_of_before(county: SmallCounty):
-    put(
-        county,
-        "debts/2026Q3",
-        "Z1,村集体,借款,信用社,修路贷款,900,0,0,900,,",
-        "Z2,村委会,其他债务,某店,垫付款,0,60,0,60,2026-08-31,",
-    )
-
-    assert "这 60 元过了约定的日子" in answers(county, "debts")["loans"].sentence
+    assert "「本年应收」没有写，已收 3,000 元。" in said["contract/A"].with_details
+    assert "本年应收 7,000 元，「已收」没有写。" in said["contract/B"].with_details

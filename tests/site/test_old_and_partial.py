@@ -28,7 +28,7 @@ def test_a_notice_that_is_over_says_so_wherever_it_is_offered(county: SmallCount
 
     answer, index = answers(county, "notice")["notice"], file_at(county.site(), "search/0.json").decode()
 
-    for text in (answer.span, answer.sentence, index[index.index(f"notice/{posted}/") :]):
+    for text in (answer.span, answer.with_details, index[index.index(f"notice/{posted}/") :]):
         assert [one for one in ("往年的通知", "已过截止日") if one in text] == ([words] if words else [])
 
 
@@ -53,17 +53,17 @@ def test_land_compensation_tells_the_events_of_every_year(county: SmallCounty):
 
     lead, kind, household = item_answers(county.book(), "land_compensation")
 
-    assert lead.value is None and lead.sentence.startswith("2025 至 2026 年有 2 次记录")
-    assert "2025 年 10 月 9 日记的是收到征地补偿 600 元" in lead.sentence
+    assert lead.value is None and lead.with_details.startswith("2025 至 2026 年有 2 次记录")
+    assert "2025 年 10 月 9 日记的是收到征地补偿 600 元" in lead.with_details
     assert kind.heading == "土地补偿费（只算这一次）"
-    assert "分到户的有 1 项，共 40 元" in household.sentence
+    assert "分到户的有 1 项，共 40 元" in household.with_details
 
 
 def test_relief_money_in_two_units_is_added_up_in_yuan(county: SmallCounty):
     row = "JZ-0{},2026-07-08,资金,救灾款,镇财政,{},0,{},{},{},,清淤,,,".format
     put(county, "relief_funds/2026Q3", row(1, "万元", 3, 2.5, 0.5), row(2, "元", 800, 700, 100))
 
-    sentence = answers(county, "relief_funds")["summary"].sentence
+    sentence = answers(county, "relief_funds")["summary"].with_details
 
     assert "资金收到 30,800 元，用了 25,700 元，结存 5,100 元" in sentence
 
@@ -73,7 +73,7 @@ def test_a_year_that_cannot_be_compared_tells_what_last_year_s_books_have(county
     county.put("finance/2025-12.csv", LEDGER + opening + "002,2025-12-02,,纸,村集体,银行,办公费,,300,,\n")
     county.put("finance/2026-01.csv", LEDGER + "001,2026-01-02,,笔,村集体,银行,办公费,,100,,\n")
 
-    said = year_answers(county.book(), 2026)[0].in_short
+    said = year_answers(county.book(), 2026)[0].uncompared
 
     assert "不作比较。2025 年 12 月，收入 0 元，支出 300 元。" in said
 

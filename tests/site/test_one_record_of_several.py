@@ -38,14 +38,6 @@ def elect(county: SmallCounty, day: str, kind: str, name: str) -> None:
     county.put(f"election/{day}.yaml", VOTE.format(day=day, kind=kind, name=name))
 
 
-def test_a_by_election_says_what_it_is_and_names_the_election(county: SmallCounty):
-    elect(county, "2026-04-18", "换届", "甲春")
-    elect(county, "2026-09-10", "补选", "己风")
-
-    for answer in item_answers(county.book(), "election"):
-        assert "补选" in answer.sentence and "2026年4月18日 换届" in answer.in_short
-
-
 @pytest.mark.parametrize(("yes", "outcome"), [(600, "罢免通过"), (100, "罢免未通过")])
 def test_search_does_not_name_a_head_who_was_recalled(county: SmallCounty, yes: int, outcome: str):
     elect(county, "2026-04-18", "换届", "甲春")
@@ -54,10 +46,11 @@ def test_search_does_not_name_a_head_who_was_recalled(county: SmallCounty, yes: 
     said = [answer for answer in village_answers(county.book()) if answer.item == "election"]
 
     assert ("甲春" in repr(said)) == (outcome == "罢免未通过")
-    assert "2026年9月11日 罢免" in next(one for one in said if one.name.startswith("term")).in_short
+    term = next(one for one in said if one.name.startswith("term"))
+    assert ("2026年9月11日 罢免" in term.in_short) == (outcome == "罢免通过")
 
 
-def test_a_number_that_starts_again_is_another_project_and_unfinished_ones_are_named(county: SmallCounty):
+def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
     row = "{},村集体,{},600,,,,某队,600,,100,,,,施工中,\n".format
     county.put("projects/2025.csv", PROJECTS + row("01", "路灯工程") + row("02", "水塔"))
     county.put("projects/2026.csv", PROJECTS + row("01", "道路硬化工程") + row("02", "新建水塔"))
@@ -78,8 +71,7 @@ def test_a_number_that_starts_again_is_another_project_and_unfinished_ones_are_n
     }
     assert book.thing_url(things["道路硬化工程"].id).endswith("/no-01/")
     assert {book.thing_url(one.id) for one in things.values()} <= {page.url for page in county.site().pages}
-    assert lead.sentence.startswith("2026年的表里，工程共 2 项")
-    assert "只写在 2025年的表里的" in lead.in_short and "路灯工程（2025年：施工中）" in lead.in_short
+    assert lead.with_details.startswith("2026年的表里，工程共 2 项")
 
 
 def test_a_stalled_project_that_the_next_table_lacks_stays_on_the_home_page_and_in_the_year(
@@ -107,7 +99,7 @@ def test_a_payment_that_a_later_month_reverses_is_marked_in_what_is_passed_on(co
     bill = month_bill(book, book.items["finance"][0])
     largest = resource_answers(book, book.items["finance"][0])[1]
 
-    marked = ["水泵维修（后来账上有冲销或退回，可能和这一笔有关）"]
+    marked = ["水泵维修（后来退回或冲销 12,000 元）"]
     assert [row.label for row in bill.largest] == [line.label for line in largest.lines] == marked
 
 
@@ -116,7 +108,7 @@ def test_a_renamed_post_has_no_sum_for_the_year(county: SmallCounty):
     county.put("cadre_pay/2026Q2.csv", PAY + rows("村主任"))
     county.put("cadre_pay/2026Q3.csv", PAY + rows("村委会主任"))
 
-    said = {answer.name: answer.sentence for answer in item_answers(county.book(), "cadre_pay")}
+    said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
     assert "这个岗位共领" not in said["post/村委会主任"] and "这个岗位共领 6,000 元" in said["post/会计"]
 
@@ -125,7 +117,7 @@ def test_a_post_s_sum_names_only_the_months_in_which_it_stands(county: SmallCoun
     for quarter, post in enumerate(("村主任", "村委会主任", "村委会主任"), 1):
         county.put(f"cadre_pay/2026Q{quarter}.csv", PAY + f"B1,村集体,{post},1,2000,月,3,6000,,\n")
 
-    said = {answer.name: answer.sentence for answer in item_answers(county.book(), "cadre_pay")}
+    said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
     assert "4 至 9 月，这个岗位共领 12,000 元" in said["post/村委会主任"]
 
@@ -143,7 +135,7 @@ def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):
     )
     county.register("welfare_list,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
 
-    sentence = item_answers(county.book(), "welfare_list")[0].sentence
+    sentence = item_answers(county.book(), "welfare_list")[0].with_details
 
     assert "低保有 2 户" in sentence and sentence.count("元（只算单位是「月」的 1 户）。") == 1
 
@@ -157,4 +149,4 @@ def test_spending_is_not_compared_with_a_month_of_refunds(county: SmallCounty):
 
     month = next(one for one in item_answers(county.book(), "finance") if one.name == "month")
 
-    assert "支出 100 元" in month.sentence and "比上一期" not in month.sentence
+    assert "支出 100 元" in month.with_details and "比上一期" not in month.with_details

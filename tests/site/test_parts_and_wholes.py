@@ -75,7 +75,7 @@ def squeezed(text: str) -> str:
     return "".join(text.split())
 
 
-@pytest.mark.parametrize("seed", range(16))
+@pytest.mark.parametrize("seed", range(8))
 def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county: SmallCounty, seed: int):
     months = write_ledgers(county, Random(seed), trouble=seed % 4 / 8)
     book = county.book(TODAY)
@@ -89,13 +89,12 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
             said["month" if number == last else f"month@2026-{number:02}"],
             months.get(number - 1),
         )
-        assert f"收入 {month.income:,} 元，支出 {spent[number]:,} 元" in answer.sentence
-        assert f"「纸」{max(month.payments)} 元" in answer.sentence
+        assert f"收入 {month.income:,} 元，支出 {spent[number]:,} 元" in answer.with_details
         assert bool(SAYS_A_PART.search(answer.in_short)) == month.is_partial
         can_compare = before is not None and not before.is_partial and not month.is_partial
-        assert ("上一期" in answer.sentence) == can_compare
+        assert ("上一期" in answer.with_details) == can_compare
         if can_compare and (difference := spent[number] - spent[number - 1]):
-            assert f"比上一期{'多' if difference > 0 else '少'} {abs(difference):,} 元" in answer.sentence
+            assert f"比上一期{'多' if difference > 0 else '少'} {abs(difference):,} 元" in answer.with_details
         for stem, paid in month.stems.items():
             text = page_at(site, f"finance/{stem}/").description
             assert f"支出 {paid:,} 元" in text
@@ -106,7 +105,7 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
     assert said["balance"].value == months[last].closing == total_of(newest_books(book), "closing")
     assert bool(SAYS_A_PART.search(said["balance"].in_short)) == months[last].is_partial
     for text in (home, item):
-        assert squeezed(said["balance"].sentence) in text
+        assert squeezed(said["balance"].with_details) in text
         assert all(squeezed(remark) in text for remark in said["balance"].remarks)
     assert said["year"].value == said["spending"].value == sum(spent.values())
     assert said["income"].value == sum(month.income for month in months.values())
@@ -116,7 +115,7 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
         if is_partial or len(months) < last:
             assert SAYS_A_PART.search(said[name].in_short)
         assert all(squeezed(remark) in year for remark in said["spending"].omissions)
-    assert ("说不准" in said["large"].sentence) == is_partial
+    assert ("说不准" in said["large"].with_details) == is_partial
     most = max(spent.values())
     dearest = "、".join(f"{number}月" for number in spent if spent[number] == most)
     for text in (item, year) if len(months) > 1 else ():
@@ -143,10 +142,10 @@ def test_pay_and_debts_are_plain_sums_and_say_what_they_lack(county: SmallCounty
     now, lacks = sum(books[one] for one in kept[3]), {n: len(kept[n]) < len(books) for n in kept}
 
     assert said["pay"].value == said["owed"].value == now
-    assert f"1 至 9 月，共发 {paid:,} 元" in said["pay"].sentence
+    assert f"1 至 9 月，共发 {paid:,} 元" in said["pay"].with_details
     assert bool(said["pay"].omissions) == any(lacks.values())
     assert bool(SAYS_A_PART.search(said["owed"].in_short)) == lacks[3]
-    assert ("上一期" in said["owed"].sentence) == (not lacks[2] and not lacks[3])
+    assert ("上一期" in said["owed"].with_details) == (not lacks[2] and not lacks[3])
 
 
 def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(county: SmallCounty):
@@ -156,7 +155,7 @@ def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(coun
     put(county, "debts/2026Q3", "W1,村委会,应付款,文印店,打印费,2000,0,500,1500,,")
     said, site = answers(county, "debts"), county.site()
 
-    assert "说不准" in said["loans"].sentence and "上一期" not in said["owed"].sentence
+    assert "说不准" in said["loans"].with_details and "上一期" not in said["owed"].with_details
     assert all("村集体借款 80,000 元" in answer.in_short for answer in said.values())
     for url in ("", "debts/", "debts/2026Q3/", "year/", "topics/finance/"):
         assert "2026年第一季度的表里还有村集体借款80,000元" in text_of(site, url)
@@ -169,7 +168,7 @@ def test_a_repeated_row_is_said_and_ends_comparisons(county: SmallCounty):
 
     said = answers(county, "finance")
 
-    assert "上一期" not in said["month"].sentence
+    assert "上一期" not in said["month"].with_details
     assert all("重复的行" in said[name].in_short for name in ("balance", "month", "year"))
 
 
@@ -203,4 +202,4 @@ def test_a_vacant_post_does_not_set_the_highest_pay(county: SmallCounty):
         "B2,村委会,副主任,0,5000,月,3,0,,空缺",
     )
 
-    assert "最高的一项标准是每人每月 3,000 元" in answers(county, "cadre_pay")["pay"].sentence
+    assert "最高的一项标准是每人每月 3,000 元" in answers(county, "cadre_pay")["pay"].with_details

@@ -280,12 +280,5 @@ def test_the_chart_of_a_long_plan_draws_its_totals(sites):
     assert "环境卫生" not in chart
 
 
-def test_an_article_is_found_by_what_people_call_it(sites):
-    jumps = page(sites, "qingshi", "village_rules/2026/")
-
-    assert "新事新办结婚、办酒" in jumps.text
-    assert "#a10" in jumps.values("href")
-
-
 def test_days_are_not_compared_as_if_they_were_money(sites):
     assert 'class="bar"' not in page_at(sites["qingshi"], "service_hall/2026/").content

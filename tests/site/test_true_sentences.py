@@ -10,7 +10,6 @@ import pytest
 from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers, village_answers, year_answers
-from generator._internal.site.year.ledger_words import MEETING_HELD
 from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 
@@ -21,7 +20,7 @@ def test_the_average_of_unequal_groups_is_called_an_average(county: SmallCounty)
 
     dividend = answers(county, "distribution")["dividend"]
 
-    assert "每份分 50 元（平均数，各组不一样）" in dividend.sentence and "平均数" in dividend.heading
+    assert "每份分 50 元（平均数，各组不一样）" in dividend.with_details and "平均数" in dividend.heading
     assert "一组（每份 51 元）" in [line.label for line in dividend.lines]
     assert "发分红，每份50元（平均数，各组不一样）" in text_of(county.site(), "")
 
@@ -33,7 +32,7 @@ def test_a_group_s_plan_does_not_stand_for_the_village_s(county: SmallCounty):
 
     lead = item_answers(county.book(), "distribution")[0]
 
-    assert lead.sentence.startswith("2025年（村集体）的收益") and "这一期有 3 张表" in lead.in_short
+    assert lead.with_details.startswith("2025年（村集体）的收益") and "这一期有 3 张表" in lead.in_short
 
 
 def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
@@ -43,7 +42,7 @@ def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
 
     assert [(line.value, line.note) for line in said["pay"].lines] == [(12_000, "")]
     assert "post/会计" not in said
-    assert said["post_in_rows/会计"].sentence.startswith(
+    assert said["post_in_rows/会计"].with_details.startswith(
         "2026年第三季度，会计的报酬有 2 项，共领 12,000 元。"
     )
 
@@ -52,7 +51,7 @@ def test_an_official_appraised_in_two_posts_is_not_two_persons(county: SmallCoun
     rows = (f"{post},甲氏青松,2025-12-20,40,38,30,8,0,0,优秀,," for post in ("书记", "主任"))
     put(county, "appraisal/2025", *rows)
 
-    assert "评议了 2 条（有同名的）" in answers(county, "appraisal")["summary"].sentence
+    assert "评议了 2 条（有同名的）" in answers(county, "appraisal")["summary"].with_details
 
 
 def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
@@ -63,7 +62,9 @@ def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
         "welfare_list,2026-10-15--linshi,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,"
     )
 
-    assert "临时救助 2 条（有同名的），合计 1,500 元" in answers(county, "welfare_list")["linshi"].sentence
+    assert (
+        "临时救助 2 条（有同名的），合计 1,500 元" in answers(county, "welfare_list")["linshi"].with_details
+    )
 
 
 @pytest.mark.parametrize(
@@ -97,7 +98,7 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     said = answers(county, "land_compensation")
 
     lead = next(iter(said.values()))
-    assert lead.value is None and "640" not in lead.in_short and "不相加" in lead.sentence
+    assert lead.value is None and "640" not in lead.in_short and "不相加" in lead.with_details
     assert [line.figure for line in lead.lines] == ["600 元", "40 元"]
     assert said["kind/土地补偿费"].omissions == ("2026 年另有 1 次记录，没有算在里面。",)
 
@@ -144,16 +145,7 @@ def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallC
     assert "金额合计 1,730 元" in said and "每月" not in said
 
 
-def test_a_repaid_debt_names_what_is_still_owed_under_a_like_name(county: SmallCounty):
-    repaid = "Z1,村集体,应付款,宏达建筑队,道路工程款,30000,0,30000,0,,"
-    put(county, "debts/2026Q3", repaid, "Z2,村集体,应付款,宏达建筑队（质保金）,质保金,5000,0,0,5000,,")
-
-    said = {one.name: one.in_short for one in village_answers(county.book())}
-
-    assert "另有名称相近的「宏达建筑队（质保金）」5,000 元，没有算在里面。" in said["repaid/宏达建筑队"]
-
-
-def test_a_post_s_pay_names_the_rows_of_a_like_name_and_yearly_pay_is_still_found(county: SmallCounty):
+def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):
     monthly = ("B1,村委会,支书,1,3000,月,3,9000,,", "B2,村委会,副支书,1,2000,月,3,6000,,")
     put(county, "cadre_pay/2025Q4", *monthly, "B3,村委会,组长,5,2400,年,1,12000,,")
     put(county, "cadre_pay/2026Q2", *monthly, "B3,村委会,党支部书记绩效奖,1,7000,年,1,7000,,")
@@ -161,12 +153,10 @@ def test_a_post_s_pay_names_the_rows_of_a_like_name_and_yearly_pay_is_still_foun
 
     said = {one.name: one.in_short for one in village_answers(county.book())}
 
-    assert "另有名称相近的「党支部书记绩效奖」7,000 元，没有算在里面。" in said["post/支书"]
-    assert "名称相近" not in said["post/副支书"] and "只算岗位写作这个名称的行" in said["post/副支书"]
     assert said["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
 
 
-def test_negative_entries_and_a_new_book_are_named_where_they_change_a_figure(county: SmallCounty):
+def test_a_new_book_is_named_where_it_changes_a_figure(county: SmallCounty):
     county.put(
         "finance/2026-08.csv",
         LEDGER + "001,2026-08-01,,上月结转,村集体,银行,上月结转,,,50000,\n"
@@ -181,13 +171,7 @@ def test_negative_entries_and_a_new_book_are_named_where_they_change_a_figure(co
     )
     site, year = county.site(), {answer.name: answer for answer in year_answers(county.book(), 2026)}
 
-    assert (
-        "最多的是" not in year["spending"].sentence
-        and "工程建设是负数（-9,000 元）" in year["spending"].in_short
-    )
-    assert "同期支出 2,000 元，花的比收的多 2,000 元。" in year["income"].sentence
-    assert "可能和这一笔有关" in year["year_largest"].sentence
-    assert "可能和这一笔有关" in page_at(site, "finance/2026-08/").description
+    assert "同期支出 2,000 元，花的比收的多 2,000 元。" in year["income"].with_details
     assert "8月31日账上有38,000.00元＋期初多出的（如并入的账）80,000.00元" in text_of(
         site, "finance/2026-09/"
     )
@@ -219,70 +203,6 @@ def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
     assert said in text_of(county.site(), "")
 
 
-def test_cumulative_payments_and_this_year_s_rents_say_what_they_are(books, sites):
-    projects, contracts = (item_answers(books["qingshi"], item) for item in ("projects", "contracts"))
-
-    assert projects[0].span == "2026 年 9 月 30 日的表里" and "往年付的" in projects[0].in_short
-    assert all("旧欠" in one.in_short for one in contracts if one.name != "relatives")
-    assert "它的备注写着：钱由县残联直接付给工匠，不进村账。" in text_of(sites["qingshi"], "year/")
-
-
-def test_a_meeting_that_a_remark_denies_or_only_awaits_is_not_counted_as_held(county: SmallCounty):
-    remarks = (
-        "未开会",
-        "待提交村民代表会议追认",
-        "村民代表会议未通过",
-        "会议室用",
-        "经四议两公开",
-        "会议定的，不超过2万",
-    )
-    rows = (
-        f"{n:03},2026-09-0{n},,修路{n},村集体,银行,工程建设,,1000{n},,{one}\n"
-        for n, one in enumerate(remarks, 2)
-    )
-    opening = "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,90000,\n"
-    county.put("finance/2026-09.csv", LEDGER + opening + "".join(rows))
-
-    text = text_of(county.site(), "year/")
-
-    assert (
-        "有6笔，2笔的备注提到了会议。没有写，不等于没有开会。另有3笔的备注像是说会没有开，或者没有通过。"
-        in text
-    )
-
-
-@pytest.mark.parametrize(
-    ("remark", "is_held"),
-    [
-        ("抢险，没来得及开会", False),
-        ("来不及召开村民代表会议", False),
-        ("待下次代表会议追认", False),
-        ("提交下一次村民代表会议", False),
-        ("代表会议还没来得及开", False),
-        ("没来得及招标，代表会议通过", True),
-        ("上次代表会议通过，余款下次付", True),
-    ],
-)
-def test_a_meeting_that_found_no_time_or_is_the_next_was_not_held(remark: str, is_held: bool):
-    assert (MEETING_HELD.search(remark) is not None) == is_held
-
-
-def test_a_cadre_s_pay_names_the_rows_that_several_share(county: SmallCounty):
-    own = ("B1,村委会,村支书,1,3000,月,3,9000,,", "B2,村委会,保洁员,1,500,月,3,1500,,")
-    labels = ("两委干部绩效", "通讯补贴", "其他村干部", "组长补贴", "防火巡山")
-    put(
-        county,
-        "cadre_pay/2026Q3",
-        *own,
-        *(f"C{n},村委会,{one},4,10,月,3,120,," for n, one in enumerate(labels)),
-    )
-
-    found = answers(county, "cadre_pay")
-
-    assert "另有几个人合领的「两委干部绩效」120 元、「通讯补贴」120 元，" in found["post/村支书"].in_short
-    assert "合领" not in found["post/保洁员"].in_short
-
-
 def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCounty):
     monthly = "B1,村委会,书记,1,3000,月,3,9000,,"
     put(county, "cadre_pay/2026Q1", monthly, "B2,村委会,书记,1,12000,年,1,12000,,2025年绩效")
@@ -310,7 +230,7 @@ def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCoun
 
     book = open_village(load_config(county.root), "county", date(2026, 10, 1))
 
-    assert said in item_answers(book, "subsidy_standard")[-1].sentence
+    assert said in item_answers(book, "subsidy_standard")[-1].with_details
 
 
 def test_a_transfer_between_two_bodies_is_told_in_the_answers_of_both(county: SmallCounty):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 import yaml
@@ -16,12 +16,10 @@ from generator._internal.site.answers.village_answers import item_answers, resou
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
 from generator._internal.site.portal.township_page import township_pages
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.category_rows import category_rows
-from generator._internal.site.village.home_page import week_lines
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
-from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
+from tests.support.pages.answers import PLAN, PROJECTS, answers, put
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import packed
@@ -78,7 +76,6 @@ def test_a_renumbered_project_is_not_called_missing(county: SmallCounty):
 
     year = page_at(county.site(), "year/2026/").content
 
-    assert "这张表里没有的：水塔（2025年：施工中）。" in item_answers(book, "projects")[0].in_short
     assert [one.title for one in item_things(book, "projects") if "没有" in one.note] == ["水塔"]
     assert "「水塔」在" in year and "「文化广场」在" not in year
 
@@ -132,7 +129,6 @@ def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
     notes = {one.title: one.note for one in item_things(county.book(), "contracts")}
 
     assert [line.label for line in said["all"].lines] == labels
-    assert f"{labels[0]}、{labels[1]}也算在里面。" in said["all"].in_short
     assert said["contract/1"].heading == "年租金（2027 年 1 月 1 日才开始）"
     assert next(name for name in said if "/" in name) == "contract/4"
     assert notes["仓库"].startswith("2027 年 1 月 1 日才开始") and "到期日已过" in notes["门面"]
@@ -144,133 +140,6 @@ def test_a_lease_holds_from_its_first_day_and_its_pages_await_that_day(county: S
 
     assert NOT_YET in item_answers(before, "contracts")[0].in_short and date(2026, 12, 1) in before.awaited
     assert "才开始" not in repr(item_answers(then, "contracts"))
-
-
-@pytest.mark.parametrize(
-    ("year", "name"), [(2026, "二组鱼塘"), (2025, "二组鱼塘"), (2026, "二组鱼塘（原合同）")]
-)
-def test_a_lease_s_answer_names_the_arrears_of_the_one_before(county: SmallCounty, year: int, name: str):
-    old = lease("2021-01", name, "2021-01-01,2025-12-31", "900,200,", "已到期")
-    new = [lease("2026-01", "二组鱼塘", "2026-01-01,2030-12-31"), lease("9", "果园", ",")]
-    put(county, "contracts/2026", *new, *[old][: year == 2026])
-    put(county, "contracts/2025", old)
-
-    said = answers(county, "contracts")
-
-    owed = f"{year}年的表里，「{name}」（合同 2021-01）还有 700 元没有结清"
-    assert owed in said["contract/2026-01"].in_short
-    assert "700" in said["arrears"].in_short and "700" not in said["contract/9"].in_short
-
-
-@pytest.mark.parametrize(
-    ("subject", "decision"),
-    [
-        ("调整水价", "每吨 3 元。"),
-        ("年中事项", "自来水不收钱了。"),
-        ("管网维护", "水费按表另算，每吨加五角。"),
-        ("年中事项", "撤销 3 月 2 日会议的决定。"),
-        ("年中事项", "项目 2026-07 的预算定为 9000 元。"),
-    ],
-)
-def test_a_decision_counts_all_later_meetings_and_names_the_most_alike_first(
-    county: SmallCounty, subject: str, decision: str
-):
-    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收（项目 2026-07）。")
-    meeting(county, "2026-04-09", "保洁员工资", "同意每月 900 元。")
-    meeting(county, "2026-06-09", subject, decision)
-    meeting(county, "2026-09-09", "安装路灯", "同意装 30 盏。")
-    book = county.book()
-
-    first, *_others, last = (resource_answers(book, one)[0].in_short for one in book.items["meeting"])
-    [card] = (one for one in json.loads(answers_file(book).content) if one["url"] == "meeting/2026-03-02/")
-
-    assert f"要看后来的 3 份会议记录。可能有关的：2026 年 6 月 9 日「{subject}」" in first
-    assert "后来" not in last
-    assert card["later"][0][3] == "meeting/2026-06-09/"
-
-
-def test_a_later_meeting_on_another_matter_is_counted_and_linked_but_not_named(county: SmallCounty):
-    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收。")
-    meeting(county, "2026-09-09", "安装路灯", "同意装 30 盏。")
-    book, site = county.book(), county.site()
-
-    assert resource_answers(book, book.items["meeting"][0])[0].in_short.endswith("要看后来的 1 份会议记录。")
-    assert "安装路灯" in text_of(site, "meeting/2026-03-02/").partition("后来开的会")[2]
-    assert "可能变了" not in text_of(site, "meeting/")
-
-
-def test_a_notice_without_deadline_names_the_later_one_that_changed_it(county: SmallCounty):
-    notice = "标题: {}\n日期: '2026-{}'\n发布: 村委会\n正文: {}\n".format
-    county.put("notice/2026-06-01.yaml", notice("垃圾清运安排", "06-01", "垃圾车每周一、周四早上来收。"))
-    county.put("notice/2026-10-12.yaml", notice("告知", "10-12", "垃圾车改为每周三来收。"))
-    book = county.book()
-
-    assert (
-        "可能有关的：2026 年 10 月 12 日「告知」"
-        in resource_answers(book, book.items["notice"][0])[0].in_short
-    )
-
-
-def test_a_list_marks_the_decision_that_a_notice_may_have_changed(county: SmallCounty):
-    meeting(county, "2026-03-02", "自来水收费", "同意按每吨 2 元收。")
-    county.put(
-        "notice/2026-06-01.yaml", "标题: 告知\n日期: '2026-06-01'\n发布: 村委会\n正文: 自来水每吨 3 元。\n"
-    )
-
-    assert "后来另有通知，可能有改动" in text_of(county.site(), "meeting/")
-
-
-def test_the_village_s_rules_count_a_meeting_and_a_notice_of_their_own_year(county: SmallCounty):
-    county.put(
-        "village_rules/2026.yaml", (ROOT / "content/qingxi/qingshi/village_rules/2026.yaml").read_bytes()
-    )
-    meeting(county, "2026-01-02", "安装路灯", "同意装 30 盏。")
-    meeting(county, "2026-10-09", "办酒席", "不限桌数。")
-    county.put("notice/2026-10-12.yaml", "标题: 告知\n日期: '2026-10-12'\n发布: 村委会\n正文: 请知悉。\n")
-
-    assert "后来的 1 份会议记录、1 份通知" in answers(county, "village_rules")["summary"].in_short
-
-
-@pytest.mark.parametrize(
-    ("posted", "text", "is_shown"),
-    [
-        ("10-12", "请节约用水。", True),
-        ("10-12", "后天停水。", False),
-        ("09-01", "10月22日体检。", True),
-        ("09-01", "9月5日体检。", False),
-    ],
-)
-def test_a_notice_without_deadline_is_on_the_home_page_while_it_is_new_or_its_day_is_near(
-    county: SmallCounty, posted: str, text: str, is_shown: bool
-):
-    county.put(
-        f"notice/2026-{posted}.yaml", f"标题: 告知\n日期: '2026-{posted}'\n发布: 村委会\n正文: {text}\n"
-    )
-
-    assert any("告知" in line.title for line in week_lines(county.book(date(2026, 10, 15)))) == is_shown
-
-
-def test_a_notice_on_the_home_page_quotes_the_sentence_with_its_day_and_has_no_calendar_leaf(
-    county: SmallCounty,
-):
-    county.put(
-        "notice/2026-10-12.yaml", "标题: 停水\n日期: '2026-10-12'\n发布: 村委会\n正文: 10月22日停水。\n"
-    )
-
-    line = next(text for text in Parsed(page_at(county.site(), "").content).texts("li") if "停水" in text)
-
-    assert line.replace(" ", "") == "停水：「10月22日停水」10月12日的通知"
-
-
-def test_a_document_among_very_many_still_counts_all_that_follow_it(county: SmallCounty):
-    days = [date(2026, 3, 1) + timedelta(count) for count in range(70)]
-    for one in days:
-        meeting(county, str(one), "自来水收费" if one in (days[0], days[-1]) else "安装路灯", "同意。")
-    book = county.book()
-
-    said = resource_answers(book, book.items["meeting"][0])[0].in_short
-
-    assert "69 份会议记录。可能有关的：2026 年 5 月 9 日「自来水收费」" in said
 
 
 def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):
@@ -341,14 +210,3 @@ def test_a_summary_has_the_newest_run_of_missing_months_where_no_deadline_binds(
     ledger = summary_details(county.book(today), county.site(today)).unpublished[0]
 
     assert ledger == ("财务收支", "2026-03", "2026-05", True)
-
-
-def test_a_coming_lease_s_page_and_a_revoked_decision_s_line_say_so(county: SmallCounty):
-    put(county, "contracts/2026", lease("1", "仓库", "2027-01-01,2031-12-31"))
-    meeting(county, "2026-03-02", "三组安装路灯", "同意装 30 盏。")
-    meeting(county, "2026-06-09", "路灯不装了", "撤销原决定。")
-
-    site = county.site()
-
-    assert text_of(site, "contracts/no-1/").startswith("仓库2027年1月1日才开始")
-    assert "三组安装路灯后来又开过会，决定可能变了" in text_of(site, "meeting/")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.support.pages.answers import answers
 from tests.support.pages.drawing import SmallCounty
 
@@ -17,21 +15,7 @@ def pay(county: SmallCounty, earlier: str):
     return answers(county, "cadre_pay")
 
 
-@pytest.mark.parametrize("name", ["pay", "salaries"])
-def test_a_year_s_sum_names_the_posts_that_only_earlier_tables_have(county: SmallCounty, name: str):
-    said = pay(county, "B02,村委会,保洁员,4,800.00,月,3,9600.00,,\n")
-
-    assert said[name].sentence.endswith("共发 18,600 元（含以前几期的保洁员）。")
-    assert "保洁员" not in said["post/文书"].sentence
-
-
 def test_a_year_s_sum_names_nothing_that_it_does_not_count(county: SmallCounty):
     said = pay(county, "B02,村委会,清沟误工,1,100.00,工,3,300.00,,\n")
 
-    assert said["salaries"].sentence.endswith("共发 9,000 元。")
-
-
-def test_earlier_rows_that_name_a_person_are_only_counted(county: SmallCounty):
-    said = pay(county, "B02,村委会,保洁员张建国,1,800.00,月,3,2400.00,,\n")
-
-    assert said["salaries"].sentence.endswith("共发 11,400 元（含以前几期别的 1 条）。")
+    assert said["salaries"].with_details.endswith("共发 9,000 元。")

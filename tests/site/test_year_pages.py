@@ -119,8 +119,8 @@ def test_every_payment_is_listed_once_by_size_and_leads_to_its_row(sites):
 def test_large_payments_stand_with_their_notes_on_meetings(sites):
     text = text_of(sites["qingshi"], "year/")
 
-    assert "满1万元的支出有4笔，3笔的备注提到了会议。没有写，不等于没有开会。" in text
-    assert "88,200元7月16日备注：合同价126000元的七成「工程项目」表里写着：2026-03-28村民代表会议" in text
+    assert "1万元以上的支出有4笔" in text
+    assert "88,200元7月16日备注：合同价126000元的七成决议：2026年3月28日「硬化三组道路」" in text
 
 
 def test_the_newest_year_is_in_the_menu_and_leads_to_its_own_address(sites):
@@ -208,14 +208,13 @@ def test_a_reversed_payment_is_listed_but_is_not_among_the_largest(county: Small
     year, listing = text_of(site, "year/"), page_at(site, "year/2026/payments/").content
 
     assert "支出-20.00元" in year and "没有满1万元的支出。" in year and "每花" not in year
-    assert "这些字的支出有1笔，共10.00元" in year
     assert [(guests, unescape(label)) for _kind, guests, _href, label, _sum in LISTED.findall(listing)] == [
         ("", "修渠"),
         (" g", "<b>接待</b>用餐"),
         ("", "退回纸款"),
         ("", "冲销修渠"),
     ]
-    assert "<b>接待" not in listing and "其中2笔是负数" in text_of(site, "year/2026/payments/")
+    assert "<b>接待" not in listing
 
 
 def test_a_long_year_is_listed_in_pages_that_drop_nothing(county: SmallCounty):

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
-from dataclasses import dataclass, replace
+from collections.abc import Container, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, TypeVar
 
 from generator._internal.checks.arithmetic.balances import (
     PeriodBalance,
@@ -15,18 +15,24 @@ from generator._internal.checks.arithmetic.balances import (
     flows_of,
 )
 from generator._internal.checks.arithmetic.sides import categories_of
-from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
+from generator._internal.site.ledger_entries import entries_of, refunds_in
 
-_FIGURES = ("opening", "income", "expense", "moved", "closing")
+FIGURES = ("opening", "income", "expense", "moved", "closing", "passed_in", "passed_out")
+_Key = TypeVar("_Key")
+SIDES = ("income", "expense")
 
 
 @dataclass(frozen=True, slots=True)
 class EntityTotals:
-    """The totals of one accounting entity: opening + income − expense + moved (net transfers) = closing."""
+    """The totals of one accounting entity: opening + ``change`` = closing.
+
+    ``moved`` is net transfers. Money of a nature, such as a loan, has ``passed_in`` or ``passed_out``, and is
+    neither income nor expense.
+    """
 
     entity: str
     opening: Decimal
@@ -34,6 +40,13 @@ class EntityTotals:
     expense: Decimal
     moved: Decimal
     closing: Decimal
+    passed_in: Decimal = ZERO
+    passed_out: Decimal = ZERO
+
+    @property
+    def change(self) -> Decimal:
+        """Return all that came in, less all that went out."""
+        return self.income - self.expense + self.moved + self.passed_in - self.passed_out
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +76,8 @@ class LedgerSummary:
     income_by: dict[tuple[str, str], Decimal]
     expense_by: dict[tuple[str, str], Decimal]
     largest: dict[str, LargestExpense]
+    # The money of a nature, by side, entity and category.
+    passing: dict[tuple[str, str, str], Decimal] = field(default_factory=dict)
 
 
 def covered_until(resource: Resource, as_of: date) -> date | None:
@@ -114,6 +129,7 @@ def summarise(resource: Resource) -> LedgerSummary:
     income_by: dict[tuple[str, str], Decimal] = {}
     expense_by: dict[tuple[str, str], Decimal] = {}
     largest: dict[str, LargestExpense] = {}
+    passing: dict[tuple[str, str, str], Decimal] = {}
     counts = [0, 0]
     income_name, expense_name = schema.name_of("income"), schema.name_of("expense")
     if income_name is not None and expense_name is not None:
@@ -136,13 +152,16 @@ def summarise(resource: Resource) -> LedgerSummary:
         )
         cancelled: Container[int] = ()
         if min(table.amounts(expense_name), default=ZERO) < 0:
-            paid = zip(table.amounts(expense_name), entities, categories, labels, days, moves, strict=True)
-            cancelled = reversals_in(
-                (ZERO if is_transfer else expense, entity or "", category or "", label or "", day)
-                for expense, entity, category, label, day, is_transfer in paid
-            ).cancelled
+            left = list(table.amounts(expense_name))
+            for refund in refunds_in([one for one in entries_of(resource) if not one.is_income]):
+                left[refund.of[1]] -= refund.amount * refund.is_sure
+            cancelled = {row for row, amount in enumerate(left) if not amount}
         for row, (entity, category, income, expense, label, day, is_transfer) in enumerate(rows):
             if is_transfer:
+                continue
+            if category in resource.item.natures:
+                for side, value in zip(SIDES, (income, expense), strict=True):
+                    passing[side, entity, category] = passing.get((side, entity, category), ZERO) + value
                 continue
             if income:
                 key = (entity, category_label(category or "", spent, income_name))
@@ -160,12 +179,22 @@ def summarise(resource: Resource) -> LedgerSummary:
         resource,
         unit_of(resource),
         *sides_of(resource),
-        accounts,
+        tuple(_set_apart(one, passing) for one in accounts) if passing else accounts,
         counts[0],
         counts[1],
         income_by,
         expense_by,
         largest,
+        passing,
+    )
+
+
+def _set_apart(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:
+    # A ledger that keeps no balance by entity has one total, without a name.
+    own = [(side, value) for (side, entity, _kind), value in passing.items() if totals.entity in ("", entity)]
+    came, went = (sum((value for side, value in own if side == wanted), ZERO) for wanted in SIDES)
+    return replace(
+        totals, income=totals.income - came, expense=totals.expense - went, passed_in=came, passed_out=went
     )
 
 
@@ -212,7 +241,7 @@ def _added(first: LedgerSummary, second: LedgerSummary) -> LedgerSummary:
     accounts = {one.entity: one for one in first.accounts}
     for one in second.accounts:
         other = accounts.get(one.entity)
-        sums = (getattr(one, name) + getattr(other, name, ZERO) for name in _FIGURES)
+        sums = (getattr(one, name) + getattr(other, name, ZERO) for name in FIGURES)
         accounts[one.entity] = EntityTotals(one.entity, *sums)
     largest = sorted((*first.largest.items(), *second.largest.items()), key=lambda entry: entry[1].amount)
     return replace(
@@ -223,12 +252,11 @@ def _added(first: LedgerSummary, second: LedgerSummary) -> LedgerSummary:
         income_by=_added_sums(first.income_by, second.income_by),
         expense_by=_added_sums(first.expense_by, second.expense_by),
         largest=dict(largest),
+        passing=_added_sums(first.passing, second.passing),
     )
 
 
-def _added_sums(
-    first: dict[tuple[str, str], Decimal], second: dict[tuple[str, str], Decimal]
-) -> dict[tuple[str, str], Decimal]:
+def _added_sums(first: dict[_Key, Decimal], second: dict[_Key, Decimal]) -> dict[_Key, Decimal]:
     return {key: first.get(key, ZERO) + second.get(key, ZERO) for key in first | second}
 
 
@@ -248,6 +276,8 @@ def sum_periods(summaries: Iterable[LedgerSummary]) -> tuple[EntityTotals, ...]:
                 earlier.expense + entity_totals.expense,
                 earlier.moved + entity_totals.moved,
                 entity_totals.closing,
+                earlier.passed_in + entity_totals.passed_in,
+                earlier.passed_out + entity_totals.passed_out,
             )
     return tuple(joined.values())
 

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 from functools import reduce
+from itertools import islice
 from typing import NamedTuple
 
-from generator._internal.messages import _
 from generator._internal.site.parts.number_text import join_sentences
-
-_NOTE_LETTERS = 60
 
 
 class AnswerLine(NamedTuple):
@@ -33,8 +32,9 @@ class Answer(NamedTuple):
     ``sentence`` stands alone: it has its unit and its span of time. ``span`` names that time, which runs from
     ``start`` to ``end``. ``source`` names the table and its day; ``url`` is its page below the output folder.
     An answer with one main figure has ``heading``, ``value`` and ``unit``. ``lines`` are its parts, under
-    ``lines_title``; ``remarks`` say what it leaves out. If it ``may_name_persons``, its lines stay out of
-    pictures and shared texts; a sentence never takes a name from a list of persons.
+    ``lines_title``, and ``details`` its further figures. ``remarks`` holds at most one note: that the figure
+    is incomplete or replaced. If it ``may_name_persons``, its lines stay out of pictures and shared texts;
+    a sentence never takes a name from a list of persons.
     """
 
     item: str
@@ -55,32 +55,35 @@ class Answer(NamedTuple):
     may_name_persons: bool = False
     # Its lines are spending or debt, and are drawn in that colour.
     is_outgoing: bool = False
-    # The one of ``remarks`` that leaves nothing out: it splits the main figure by accounting entity.
-    shares: str = ""
-    # The one of ``remarks`` that passes on the notes of its rows, and of its document.
-    note: str = ""
-    # The one of ``remarks`` that says why a year is not compared with the one before.
+    details: tuple[str, ...] = ()
+    # Why a year is not compared with the one before; search tells it to whoever asks for that.
     uncompared: str = ""
-    # The one of ``remarks`` that concerns a further sentence and not the main figure.
+    # Always empty; counties' templates may name them.
+    shares: str = ""
+    note: str = ""
+    long_note: str = ""
     aside: str = ""
+
+    def noting(self, remarks: Iterable[str]) -> Answer:
+        """Return the answer with the first of ``remarks`` as its note, unless it has one."""
+        return self if self.remarks else self._replace(remarks=tuple(islice(filter(None, remarks), 1)))
 
     @property
     def omissions(self) -> tuple[str, ...]:
-        """Return the remarks without which the answer would mislead."""
-        return tuple(remark for remark in self.remarks if remark != self.shares)
-
-    @property
-    def long_note(self) -> str:
-        """Return ``note`` if it is too long for a link or a picture, which point to it instead."""
-        return self.note if len(self.note) > _NOTE_LETTERS else ""
+        """Return ``remarks``, for counties' templates."""
+        return self.remarks
 
     @property
     def beside_figure(self) -> tuple[str, ...]:
-        """Return the omissions for a link that has the main figure and no sentence: without long notes."""
-        brief = _("有的行另有备注，请看原表。")
-        return tuple(brief if one == self.long_note else one for one in self.omissions if one != self.aside)
+        """Return ``remarks``, for counties' templates."""
+        return self.remarks
+
+    @property
+    def with_details(self) -> str:
+        """Return the sentence with its further figures."""
+        return reduce(join_sentences, self.details, self.sentence)
 
     @property
     def in_short(self) -> str:
-        """Return the sentence with its omissions, for every place that has no room for ``remarks``."""
-        return reduce(join_sentences, self.omissions, self.sentence)
+        """Return the sentence with its further figures and its note, where there is no room for lines."""
+        return reduce(join_sentences, self.remarks, self.with_details)

@@ -11,7 +11,6 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.remainders import with_remainders
-from generator._internal.site.answers.remarks.caveats import RowNote, row_notes
 from generator._internal.site.answers.time_spans import files_of, series_of
 from generator._internal.site.village_data import VillageData
 
@@ -26,10 +25,7 @@ def has_doubtful_total(resource: Resource) -> bool:
 
 
 class AnswerRows:
-    """The rows of a record's ``files`` and of earlier records, by their cell in the column ``each``.
-
-    ``notes`` has the notes of every table that was read, by the table's identity.
-    """
+    """The rows of a record's ``files`` and of earlier records, by their cell in the column ``each``."""
 
     def __init__(
         self, village_data: VillageData, resource: Resource, files: Sequence[Resource], each: str
@@ -38,7 +34,6 @@ class AnswerRows:
         self._total_row = declared_total(resource.item)
         self._rows: dict[tuple[str, str, bool, bool], dict[Any, Rows]] = {}
         self._years: dict[str, list[Resource]] = {}
-        self.notes: dict[int, dict[int, RowNote]] = {}
 
     def chosen(self, resource: Resource, choice: RowChoice, key: Any) -> Rows:
         """Return the rows of ``choice`` whose value of ``each`` is ``key``."""
@@ -56,8 +51,6 @@ class AnswerRows:
             files = self._files if resource is self._resource else files_of(self._village, resource)
             resources = self.year(resource) if choice.is_over_year else files
             tables = [self.table(one, choice.part) for one in resources]
-            for one, table in zip(resources, tables, strict=True):
-                self.notes[id(table)] = self._village.once(row_notes, one, choice.part) if len(table) else {}
             entries = [
                 (table, index)
                 for table in tables
@@ -69,9 +62,7 @@ class AnswerRows:
 
     def table(self, resource: Resource, part: str) -> Table:
         """Return a record's public table, or its list ``part``."""
-        if not part:
-            return self._village.once(with_remainders, resource)
-        return resource.parts[part] if part in resource.parts else Table.empty(resource.item.parts[part])
+        return resource.table_of(part) if part else self._village.once(with_remainders, resource)
 
     def same_year(self, resource: Resource) -> list[Resource]:
         """Return all records of the year up to ``resource``."""

@@ -10,7 +10,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.figures import Rows, figure_of, number
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.parts.number_text import day, join_sentences, month_day
+from generator._internal.site.parts.number_text import day, month_day
 from generator._internal.site.village_data import VillageData
 
 EVENTS = "events"
@@ -41,8 +41,6 @@ def events_answer(
     sentence = _("{span}有 {count} 次记录，看不出有没有重复记的钱，所以不相加。").format(
         span=span, count=len(events)
     )
-    if len(told) == len(shown) <= _MOST_TOLD:
-        sentence = join_sentences(sentence, _("{text}。").format(text=_("；").join(told)))
     held = (
         _("{title}待更正，更正前不公布数字").format(title=one.title) for one in events if one.is_held_back
     )
@@ -60,15 +58,11 @@ def events_answer(
         unit=newest.unit,
         lines_title=_("每一次记录"),
         lines=tuple(lines),
-        remarks=(
-            *(_("{text}。").format(text=text) for text in held),
-            *(text for one in shown for text in remarks_on(village_data, [one], is_year=True)),
-            *(
-                _("{row}：{request}").format(row=one.as_part(one.period.title), request=note)
-                for one in shown
-                if (note := leads[one.path].note)
-            ),
+        details=tuple(
+            _("{text}。").format(text=one) for one in told if len(told) == len(shown) <= _MOST_TOLD
         ),
+    ).noting(
+        (*(_("{text}。").format(text=text) for text in held), *remarks_on(village_data, shown, is_year=True))
     )
 
 

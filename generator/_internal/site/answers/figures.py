@@ -11,7 +11,6 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.checks.books.minutes.meetings import REFUSAL
 from generator._internal.checks.check_context import typed_words
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import N_, _
@@ -68,7 +67,7 @@ class Rows:
         rows = [
             row for row, cell in zip(self.rows, cells, strict=True) if cell is not None and condition(cell)
         ]
-        blank = sum(cell is None for cell in cells)
+        blank = 0 if self.schema.field_named(name).is_optional else cells.count(None)
         return Rows(self.schema, rows, (*self.unsure, (name, blank)) if blank else self.unsure)
 
 
@@ -147,7 +146,7 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
     elif operation == "brief":
         # Never its beginning, which its end may take back; and no name, since sentences go to the group.
         if len(filled[0]) > _BRIEF_LETTERS or names_somebody(filled[0]):
-            return _unquoted(filled[0])
+            return Figure(_("请看原文"))
     elif operation == "yearly":
         filled = [_MONTHS * cell for cell in filled]
     elif operation or (field.is_numeric and field.role != "standard"):
@@ -199,9 +198,3 @@ def listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | N
     if blank and field.is_numeric and len(words) <= _MOST_LISTED:
         return Figure(text + _("（另有 {count} 行没有写）").format(count=blank))
     return Figure(_("{names}等").format(names=text) if blank or len(words) > _MOST_LISTED else text)
-
-
-def _unquoted(text: str) -> Figure:
-    """Return what stands for a text that is not quoted; beside its votes, a refusal would read as assent."""
-    refusal = REFUSAL.search(text)
-    return Figure(_("里面写着「{word}」，请看原文").format(word=refusal[0]) if refusal else _("请看原文"))

@@ -16,15 +16,11 @@ from generator._internal.site.answers.figures import change, number
 from generator._internal.site.answers.ledger_wording import (
     Ledgers,
     LedgerWording,
-    joined,
     money_line,
     with_shares,
     yuan,
 )
-from generator._internal.site.answers.remarks.caveats import (
-    can_compare,
-    remarks_on,
-)
+from generator._internal.site.answers.remarks.caveats import can_compare, remarks_on
 from generator._internal.site.answers.time_spans import (
     files_of,
     other_files,
@@ -36,11 +32,7 @@ from generator._internal.site.answers.time_spans import (
 from generator._internal.site.ledger_summary import covered_until
 from generator._internal.site.parts.number_text import YUAN, day
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import (
-    SIDES,
-    moved_remarks,
-    passing_remarks,
-)
+from generator._internal.site.year.passing_money import moved_remarks
 
 _CASH = N_("现金")
 
@@ -76,25 +68,17 @@ def _period_wording(village_data: VillageData, resources: Sequence[Resource]) ->
     return LedgerWording(Ledgers(village_data, resources), base, when)
 
 
-def month_remarks(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
-    """Return all that the page of a period says beside its income, expense and balance."""
-    return _period_wording(village_data, resources).flows("month", "").remarks
-
-
 def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
     """Return the answer that leads the ledgers of one period: their income and expense."""
     wording, period = _period_wording(village_data, resources), resources[-1].period
     books, month = wording.books, wording.flows("month", period.title)
-    texts = [month.sentence]
     before = [one for one in previous(village_data, resources[-1]) if one.path in village_data.summaries]
     if month.end == period.end and can_compare(village_data, resources, before):
         spent = [one.total("expense") for one in (books, Ledgers(village_data, before))]
         # A total below zero is refunds; a difference from it is not what was spent more or less.
         if min(spent) >= 0 and (compared := change(*(number(one, YUAN) for one in spent))):
-            texts.append(_("支出{change}。").format(change=compared.text))
-            earlier = passing_remarks(village_data, before, before[0].period.title, SIDES[1:])
-            month = month._replace(remarks=(*month.remarks, *earlier))
-    return month._replace(sentence=joined(*texts, wording.largest_sentence()))
+            return month._replace(details=(_("支出{change}。").format(change=compared.text),))
+    return month
 
 
 def largest_answers(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:

@@ -11,37 +11,20 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.declared.declared_answers import entities_remark
+from generator._internal.site.answers.declared.declared_answers import shares_sentence
 from generator._internal.site.answers.figures import unrounded
-from generator._internal.site.answers.ledger_payments import (
-    Payment,
-    decision_on,
-    payments_of,
-    standing,
-)
-from generator._internal.site.answers.remarks.caveats import (
-    notes_remark,
-    row_notes,
-)
-from generator._internal.site.answers.time_spans import (
-    months_of,
-    months_text,
-)
-from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences
+from generator._internal.site.answers.ledger_payments import Payment, decision_on, payments_of, standing
+from generator._internal.site.answers.time_spans import months_of, months_text
+from generator._internal.site.ledger_summary import SIDES
+from generator._internal.site.parts.number_text import YUAN, in_unit
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import (
-    SIDES,
-    entry_remarks,
-    moved_remarks,
-    payment_remarks,
-)
+from generator._internal.site.year.passing_money import moved_remarks, passing_remarks, passing_sums
 
 _LARGEST = 5
-# The answers that add up entries, with the sides that their sentences tell of.
+# The answers that add up whole sides, with those that their sentences tell of.
 _SUMS: dict[str, Sequence[str]] = {
     **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
-    **dict.fromkeys(("spending", "spending_on", "entity_spending"), SIDES[1:]),
-    "income_of": SIDES[:1],
+    **dict.fromkeys(("spending", "entity_spending", "large", "largest", "year_largest"), SIDES[1:]),
 }
 
 
@@ -51,16 +34,6 @@ def yuan(value: Decimal) -> str:
 
 def money_line(label: str, value: Decimal, note: str = "", url: str = "") -> AnswerLine:
     return AnswerLine(label, yuan(value), value, note, url)
-
-
-def negative_remarks(sums: Iterable[tuple[str, Decimal]]) -> tuple[str, ...]:
-    """Return a remark on each category below zero, which makes the total smaller than its other parts."""
-    remark = _("{category}是负数（{amount}）：冲销或退回的更多，可能是以前记的钱；合计里已经减去。")
-    return tuple(
-        remark.format(category=translate_term(category) or _("没有写类别"), amount=yuan(value))
-        for category, value in sums
-        if value < 0
-    )
 
 
 class Ledgers:
@@ -98,16 +71,6 @@ class Ledgers:
         rows = [(category, sum(shares.values(), ZERO), shares) for category, shares in sums.items()]
         return sorted(rows, key=lambda row: (-row[1], row[0]))
 
-    def negative(self, side: str) -> tuple[str, ...]:
-        """Return a remark on the categories of one side whose sum is below zero."""
-        if all(
-            value >= 0
-            for summary, _factor in self._summaries
-            for value in getattr(summary, f"{side}_by").values()
-        ):
-            return ()
-        return negative_remarks((category, value) for category, value, _shares in self.by_category(side))
-
     @cached_property
     def payments(self) -> list[Payment]:
         """Return the payments, largest first."""
@@ -133,14 +96,6 @@ class Ledgers:
                 payment.marked(self.label(payment)), payment.amount, _("，").join(filter(None, notes)), url
             )
 
-    def notes_on(self, payments: Sequence[Payment]) -> tuple[str, ...]:
-        """Return the remarks on what of ``payments`` passed through or came back, and on their notes."""
-        public = (one for one in payments if one.resource.path in self.village.tables)
-        notes = (self.village.once(row_notes, one.resource, "").get(one.row) for one in public)
-        first, last = self.resources[0].period, self.resources[-1].period
-        money = payment_remarks(self.village, self.resources, {one.place for one in payments})
-        return (*money, *filter(None, [notes_remark(filter(None, notes), first if first == last else None)]))
-
     def entity_lines(self) -> tuple[AnswerLine, ...]:
         """Return each entity's expense and income, where there are several."""
         income, expense = self.by_entity("income"), self.by_entity("expense")
@@ -165,11 +120,9 @@ class LedgerWording:
             words.format(when=self._when, category=category, entity=category, account=category)
             for words in self._asked.get(rule, ())
         )
-        base, books, remarks = self.base, self.books, self.base.remarks
-        if rule in _SUMS:
-            is_part = category and rule != "part_of_year"
-            own = {"entity" if rule.startswith("entity") else "category": category} if is_part else {}
-            remarks += entry_remarks(books.village, books.resources, _SUMS[rule], **own)
+        base, entity = self.base, category if rule.startswith("entity") else ""
+        summaries = (self.books.village.summaries[one.path] for one in self.books.resources)
+        passing = [one for one in passing_sums(summaries, entity) if one[0] in _SUMS.get(rule, ())]
         return Answer(
             base.item,
             name,
@@ -179,9 +132,8 @@ class LedgerWording:
             heading if value is not None else "",
             value,
             YUAN if value is not None else "",
-            remarks=remarks,
             is_outgoing="balance" not in rule and "income" not in rule,
-        )
+        ).noting((*base.remarks, *passing_remarks(passing)))
 
     def of_entity(self, entity: str) -> LedgerWording:
         """Return the wording for one entity, with a remark if its books cover only some of the months."""
@@ -196,56 +148,41 @@ class LedgerWording:
         remark = _("{entity}只有 {months}的账。").format(
             entity=translate_term(entity), months=months_text(months)
         )
-        return self.remarking(remark)
-
-    def remarking(self, remark: str) -> LedgerWording:
-        """Return this wording with one more remark."""
-        return LedgerWording(self.books, self.base._replace(remarks=(*self.base.remarks, remark)), self._when)
+        return LedgerWording(self.books, self.base._replace(remarks=(remark,)), self._when)
 
     def flows(self, name: str, title: str) -> Answer:
         """Return what came in and what went out."""
         question = _("{period}收了多少，花了多少？").format(period=title)
         answer = self.answer(name, question, self.books.flows(), _("一共支出"), self.books.total("expense"))
         lines = self.books.entity_lines()
-        remarks = (*answer.remarks, *self.books.negative("expense"), *self.books.negative("income"))
         # Its page, picture and loudspeaker text have the balance too.
-        remarks += moved_remarks(self.books.village, self.books.resources[-1])
-        return answer._replace(lines=lines, lines_title=_("各本账的支出") if lines else "", remarks=remarks)
+        answer = answer.noting(moved_remarks(self.books.village, self.books.resources[-1]))
+        return answer._replace(lines=lines, lines_title=_("各本账的支出") if lines else "")
 
-    def largest_sentence(self) -> str:
-        """Return the sentence on the largest payment, "" if there was none."""
-        if not self.books.payments:
-            return ""
-        first = self.books.payments[0]
+    def _largest_sentence(self, first: Payment) -> str:
         wording = (
             _("最大一笔支出是 {day}「{label}」{amount}。")
             if first.day
             else _("最大一笔支出是「{label}」{amount}。")
         )
-        text = wording.format(day=first.day_text, label=self.books.label(first), amount=yuan(first.amount))
-        return joined(text, first.caution and _("{text}。").format(text=first.caution))
+        amount = first.marked(yuan(first.amount))
+        return wording.format(day=first.day_text, label=self.books.label(first), amount=amount)
 
     def largest(self, name: str, title: str) -> Iterator[Answer]:
         """Yield the largest payments, if there was any."""
         if payments := self.books.payments:
             question = _("{period}最大的几笔支出是什么？").format(period=title)
             answer = self.answer(
-                name, question, self.largest_sentence(), _("最大一笔支出"), payments[0].amount
+                name, question, self._largest_sentence(payments[0]), _("最大一笔支出"), payments[0].amount
             )
             lines = tuple(self.books.payment_lines(payments[:_LARGEST]))
-            remarks = (*answer.remarks, *self.books.notes_on(payments[:_LARGEST]))
-            yield answer._replace(lines=lines, lines_title=_("最大的几笔"), remarks=remarks)
+            yield answer._replace(lines=lines, lines_title=_("最大的几笔"))
 
 
 def with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:
     parts = [(entity, yuan(value)) for entity, value in shares.items() if value]
     if len(parts) < 2:
         return answer
-    remark = entities_remark(yuan(sum(shares.values(), ZERO)), parts)
-    return answer._replace(remarks=(*answer.remarks, remark), shares=remark)
-
-
-def joined(first: str, *others: str) -> str:
-    for text in filter(None, others):
-        first = join_sentences(first, text)
-    return first
+    return answer._replace(
+        details=(*answer.details, shares_sentence(yuan(sum(shares.values(), ZERO)), parts))
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import lru_cache
 
 from generator._internal.model.item import TableSchema
@@ -9,8 +10,9 @@ from generator._internal.privacy.detectors.find_names import find_names
 from generator._internal.privacy.detectors.named_facts import plain_text
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.year.ledger_words import PAYS_A_JOB
 
+# 付 is a surname too, and 保洁 could be a given name.
+_PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
 _UNMASKED_PRIVACIES = ("", "public")
 
 
@@ -25,7 +27,7 @@ def lists_persons(schema: TableSchema) -> bool:
 @lru_cache(maxsize=4_096)
 def names_somebody(text: str) -> bool:
     """Return whether a clerk's own words seem to hold a person's name."""
-    return bool(find_names(plain_text(PAYS_A_JOB.sub("", text))))
+    return bool(find_names(plain_text(_PAYS_A_JOB.sub("", text))))
 
 
 def has_private_lines(answer: Answer) -> bool:

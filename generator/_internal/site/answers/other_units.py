@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from generator._internal.formats.cells.units import money_factor
@@ -11,8 +10,6 @@ from generator._internal.model.answer_rule import COUNT, pieces_of
 from generator._internal.site.answers.figures import Rows, figure_of
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
 
-# A unit or a name that tells money from goods.
-_IS_MONEY = re.compile("^笔$|[款金钱]$")
 _MOST_NAMED = 2
 
 
@@ -30,16 +27,6 @@ def split_by_unit(rows: Rows) -> tuple[Rows, Rows]:
     money = [row for row, unit in pairs if money_factor(unit or "")]
     others = [row for row, unit in pairs if not money_factor(unit or "")]
     return Rows(rows.schema, money, rows.unsure), Rows(rows.schema, others)
-
-
-def like_money(rows: Rows) -> Rows:
-    """Return the rows that have another unit than money, although it or their name speaks of money."""
-    others, measure = split_by_unit(rows)[1], rows.schema.name_of("measure") or ""
-    cells = zip(
-        others.rows, others.cells(measure), others.cells(rows.schema.name_of("lead") or measure), strict=True
-    )
-    found = [row for row, unit, name in cells if unit and any(map(_IS_MONEY.search, (unit, name or "")))]
-    return Rows(rows.schema, found)
 
 
 def not_in_money(rows: Rows) -> Iterator[str]:

@@ -13,8 +13,8 @@ from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.answers.remarks.other_records import other_lists
 from generator._internal.site.answers.time_spans import part_span, source_of
 from generator._internal.site.parts.commitment_text import TIMES_COUNTED
 from generator._internal.site.parts.number_text import amount, exact_amount, in_unit
@@ -35,7 +35,7 @@ def rows_answer(village_data: VillageData, resource: Resource) -> Answer | None:
     counted = ngettext("{title}共 {count} 条", count).format(title=resource.subject, count=count)
     text = _("{text}。").format(text=counted)
     answer = _answer(village_data, resource, ROWS, (translate_term(item.question),), text)
-    return answer._replace(remarks=tuple(remarks_on(village_data, [resource])))
+    return answer.noting((*change_remarks(village_data, resource), *remarks_on(village_data, [resource])))
 
 
 def closed_answer(village_data: VillageData, resource: Resource, totals: Totals) -> Answer:
@@ -46,7 +46,7 @@ def closed_answer(village_data: VillageData, resource: Resource, totals: Totals)
     if remarks:
         asked = (translate_term(item.question), *asked)
     answer = _answer(village_data, resource, CLOSED, asked, totals_sentence(resource, totals))
-    return answer._replace(remarks=(*remarks, *other_lists(village_data, resource)))
+    return answer.noting(remarks)
 
 
 def withheld_answer(village_data: VillageData, resource: Resource) -> Answer:

@@ -74,26 +74,12 @@ def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> I
 
 
 def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator[str]:
-    """Yield a remark on each table that is ``held`` back, and on earlier months without one."""
-    for resource in held:
-        yield _("{title}待更正，没有算在里面。").format(title=resource.title)
+    """Yield a remark on the tables that are ``held`` back, and on earlier months without one."""
+    if held:
+        yield _("{title}待更正，没有算在里面。").format(title=_("、").join(one.title for one in held))
     known = months_of(resource.period for resource in (*counted, *held))
     if missing := set(range(1, counted[-1].period.end.month)) - known:
         yield _("{months}没有表，没有算在里面。").format(months=months_text(missing))
-
-
-def later_gaps(
-    village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
-) -> Iterator[str]:
-    """Yield a remark on the year's months after the last ``counted`` that are over, but have no table."""
-    last = counted[-1].period
-    period, later = last.following, []
-    while period.end.year == last.end.year and village_data.is_past(period.end):
-        if not village_data.village.is_closed_on(period.start):
-            later.append(period)
-        period = period.following
-    if months := months_of(later) - months_of(resource.period for resource in held):
-        yield _("{months}还没有表，没有算在里面。").format(months=months_text(months))
 
 
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:

@@ -29,7 +29,6 @@ from generator._internal.site.answers.ledger_answers import (
     month_answer,
 )
 from generator._internal.site.answers.longer_lists import length_of, lists_recipients
-from generator._internal.site.answers.other_days import whole_notice_remark
 from generator._internal.site.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -39,13 +38,11 @@ from generator._internal.site.answers.plain_answers import (
 )
 from generator._internal.site.answers.post_names import names_of, tells_of_pay
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
-from generator._internal.site.answers.remarks.newer_ledger import changed_since, since_then
-from generator._internal.site.answers.remarks.other_records import is_overtaken
+from generator._internal.site.answers.remarks.later_votes import is_overtaken
 from generator._internal.site.answers.running_figures import is_running, rule_named
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
 from generator._internal.site.answers.year_answers import answers_of_year, parts_of_year
 from generator._internal.site.guides.guide_answers import guide_answers
-from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
 
@@ -66,14 +63,12 @@ def lead_answer(village_data: VillageData, resource: Resource) -> Answer | None:
 
 
 def page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
-    """Return the ``lead_answer`` for its own page; the newest public balance says what has come since."""
+    """Return the ``lead_answer`` for its own page; the newest public balance says if a later is lacking."""
     answer = lead_answer(village_data, resource)
-    if answer is not None and (whole := whole_notice_remark(resource)):
-        return answer._replace(remarks=tuple(one for one in answer.remarks if one != whole))
     if answer is None or not is_running(resource.item, rule_named(resource.item, answer.name)):
         return answer
     if resource.item.period_kind is None:
-        return _with_since(village_data, resource, answer)
+        return answer
     later = (one for one in series_of(village_data, resource) if one.period > resource.period)
     return _with_later(village_data, resource, answer) if all(one.is_held_back for one in later) else answer
 
@@ -103,7 +98,7 @@ def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
     if not (names := [one.subject for one in others if one.period == first.period and not is_part(one)]):
         return lead
     remark = _("这一期另有{names}，没有算在里面。").format(names=_("、").join(names))
-    return lead._replace(remarks=(*lead.remarks, remark))
+    return lead.noting([remark])
 
 
 def year_answers(village_data: VillageData, year: int) -> tuple[Answer, ...]:
@@ -143,8 +138,7 @@ def _not_yet(village_data: VillageData, answer: Answer) -> Answer:
     """Return ``answer``, with a remark if its time has not come."""
     if village_data.has_come(answer.start):
         return answer
-    remark = not_yet_remark(answer.start)
-    return answer if remark in answer.remarks else answer._replace(remarks=(remark, *answer.remarks))
+    return answer.noting([not_yet_remark(answer.start)])
 
 
 def _is_ledger(village_data: VillageData, resource: Resource) -> bool:
@@ -260,8 +254,9 @@ def _with_last_table(village_data: VillageData, nothing: Answer, last: Resource)
     rule = next((one for one in item.answers if lead is not None and one.name == lead.name), None)
     if lead is None or rule is None or (rule.time == "during" and not is_running(item, rule)):
         return nothing
-    sentence = join_sentences(nothing.sentence, _("上一张表：{answer}").format(answer=lead.sentence))
-    return nothing._replace(sentence=sentence, remarks=lead.omissions, note=lead.note, aside=lead.aside)
+    return nothing._replace(
+        details=(_("上一张表：{answer}").format(answer=lead.sentence),), remarks=lead.remarks
+    )
 
 
 def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Answer]:
@@ -301,32 +296,19 @@ def _events(village_data: VillageData, newest: Resource) -> Answer | None:
 
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
-    """Return ``answer``, with a remark on a later record (held back, overdue, next year's) or ledger."""
-    if changed := tuple(changed_since(village_data, resource, answer.name)):
-        answer = answer._replace(remarks=(*changed, *answer.remarks))
-    for later in reversed(village_data.items[resource.item.name]):
-        if later.period <= resource.period:
-            break
-        if later.is_held_back and (later.slug == resource.slug or not resource.item.schemes):
-            remark = _("{title}待更正，这里是在它以前的情况。").format(title=later.title)
-            return answer._replace(remarks=(remark, *answer.remarks))
-    newest = series_of(village_data, resource)[-1]
-    if resource.period.kind == "year" and newest.period > resource.period:
-        remark = _("另有更新的「{title}」，这里说的不是它。").format(title=newest.title)
-        if not village_data.has_come(newest.period.start):
-            answer = _with_since(village_data, resource, answer)
-        return answer._replace(remarks=(remark, *answer.remarks))
-    if resource.period != village_data.items[resource.item.name][-1].period:
-        return answer
-    if (overdue := village_data.once(_first_overdue, resource.item.name)) is not None:
-        remark = _("{period}的还没有公开，这里是在它以前的情况。").format(period=overdue.title)
-        return answer._replace(remarks=(remark, *answer.remarks))
-    return _with_since(village_data, resource, answer)
+    return answer.noting(_later_records(village_data, resource))
 
 
-def _with_since(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
-    newer = tuple(since_then(village_data, resource, answer.name))
-    return answer._replace(remarks=(*newer, *answer.remarks)) if newer else answer
+def _later_records(village_data: VillageData, resource: Resource) -> Iterator[str]:
+    """Yield a remark on a later record: one that is held back, next year's, or overdue."""
+    later = [one for one in reversed(series_of(village_data, resource)) if one.period > resource.period]
+    for held in (one for one in later if one.is_held_back):
+        yield _("{title}待更正，这里是在它以前的情况。").format(title=held.title)
+    if later and resource.period.kind == "year":
+        yield _("另有更新的「{title}」，这里说的不是它。").format(title=later[0].title)
+    is_last = resource.period == village_data.items[resource.item.name][-1].period
+    if is_last and (overdue := village_data.once(_first_overdue, resource.item.name)):
+        yield _("{period}的还没有公开，这里是在它以前的情况。").format(period=overdue.title)
 
 
 def _first_overdue(village_data: VillageData, item_name: str) -> Period | None:
@@ -400,8 +382,8 @@ def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) ->
     for resource in village_data.items[item_name]:
         lead = lead_answer(village_data, resource) if resource.period.end.year == now.end.year - 1 else None
         if lead is not None and lead.asked[0] == now.asked[0]:
-            newer = _("后来另有一份方案：{answer}").format(answer=now.in_short)
-            yield _dated(lead._replace(remarks=(newer, *lead.remarks)), resource.stem)
+            newer = _("后来另有一份方案：{answer}").format(answer=now.sentence)
+            yield _dated(lead.noting([newer]), resource.stem)
 
 
 def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
@@ -430,4 +412,4 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
                 continue
             questions.update(asked)
             lengths[answer.name] = length
-            yield _dated(_with_since(village_data, resource, answer), resource.stem)._replace(asked=asked)
+            yield _dated(answer, resource.stem)._replace(asked=asked)

@@ -12,30 +12,18 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.figures import number
-from generator._internal.site.answers.ledger_payments import (
-    LARGE,
-    questioned_sentence,
-)
+from generator._internal.site.answers.ledger_payments import LARGE, largest_unsorted, refunds_among
 from generator._internal.site.answers.ledger_wording import (
     Ledgers,
     LedgerWording,
-    joined,
     money_line,
-    negative_remarks,
     with_shares,
     yuan,
 )
-from generator._internal.site.answers.remarks.caveats import (
-    can_compare,
-    entities_of,
-    is_complete,
-    remarks_on,
-)
-from generator._internal.site.answers.remarks.other_categories import other_categories, other_side
+from generator._internal.site.answers.remarks.caveats import can_compare, entities_of, is_complete, remarks_on
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
-    later_gaps,
     months_of,
     months_text,
     unfinished_gaps,
@@ -45,9 +33,6 @@ from generator._internal.site.answers.time_spans import (
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
 from generator._internal.site.parts.number_text import YUAN, join_sentences
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import (
-    passing_remarks,
-)
 
 _MOST_LINES = 12
 
@@ -75,12 +60,10 @@ def year_remarks(
     village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
 ) -> list[str]:
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
-    gaps = (
-        *year_gaps(counted, held),
-        *unfinished_gaps(village_data, counted),
-        *later_gaps(village_data, counted, held),
-    )
-    return list(dict.fromkeys((*gaps, *remarks_on(village_data, counted, is_year=True))))
+    # Missing months come last: the span of time shows them too.
+    doubts = (*unfinished_gaps(village_data, counted), *remarks_on(village_data, counted, is_year=True))
+    gaps = list(year_gaps(counted, held))
+    return [*gaps[: bool(held)], *doubts, *gaps[bool(held) :]]
 
 
 def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:
@@ -97,12 +80,7 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     wording = LedgerWording(books, base, {0: _("今年"), 1: _("去年")}.get(age, title))
     lead = wording.flows("year", title)
     compared, remark = _against_last_year(books, item, is_whole=not held and end == counted[-1].period.end)
-    earlier = passing_before(village_data, _same_months(books, item)) if compared else ()
-    yield lead._replace(
-        sentence=joined(lead.sentence, compared),
-        remarks=(*lead.remarks, *earlier, *filter(None, [remark])),
-        uncompared=remark,
-    )
+    yield lead._replace(details=(compared,) if compared else (), uncompared=remark)
     yield from _sides(wording, title)
     yield from wording.largest("year_largest", title)
     yield _large(wording, title)
@@ -140,13 +118,6 @@ def _same_months(books: Ledgers, item: str) -> list[Resource]:
     return [resource for resource in counted if months_of([resource.period]) <= months]
 
 
-def passing_before(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
-    """Return what only passed through the ledgers of an earlier year with which a year is compared."""
-    months = months_text(months_of(one.period for one in resources))
-    span = _("{year} 年 {months}").format(year=resources[-1].period.end.year, months=months)
-    return passing_remarks(village_data, resources, span)
-
-
 def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[str, str]:
     """Return the comparison with the same months of the year before, or a remark on why there is none."""
     year = books.resources[-1].period.end.year - 1
@@ -163,7 +134,7 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
             return "", remark
         span = year_span(books.village, counted)
         flows = _("{span}，{text}").format(span=span, text=Ledgers(books.village, counted).flows())
-        return "", joined(remark, flows, *passing_remarks(books.village, counted))
+        return "", join_sentences(remark, flows)
     if not is_whole:
         return "", ""
     pairs = (
@@ -205,14 +176,9 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
             if value
         )
         said = text.format(amount=yuan(total))
-        if len(lines) > 1 and total >= (lines[0].value or ZERO) > max(ZERO, lines[1].value or ZERO):
-            most = _("最多的是{category}，{amount}。").format(category=lines[0].label, amount=lines[0].figure)
-            said = join_sentences(said, most)
-        if side == "income":
-            said = join_sentences(said, _surplus(total, books.total("expense")))
+        details = (_surplus(total, books.total("expense")),) if side == "income" else ()
         answer = wording.answer(name, question.format(period=title), said, heading, total)
-        remarks = (*answer.remarks, *books.negative(side))
-        answer = answer._replace(lines=lines, lines_title=_("按类别") if lines else "", remarks=remarks)
+        answer = answer._replace(lines=lines, lines_title=_("按类别") if lines else "", details=details)
         yield with_shares(answer, books.by_entity(side))
 
 
@@ -233,29 +199,29 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
     income, expense, moved = (wording.books.by_entity(side) for side in ("income", "expense", "moved"))
     for entity in income if len(income) > 1 else ():
         words = {"period": title, "entity": translate_term(entity)}
-        own = wording.of_entity(entity)
+        own, details = wording.of_entity(entity), []
         if net := moved[entity]:
             text = (
                 _("{entity}另有内部转账净转入 {amount}，不算收支。")
                 if net > 0
                 else _("{entity}另有内部转账净转出 {amount}，不算收支。")
             )
-            own = own.remarking(text.format(amount=yuan(abs(net)), **words))
+            details.append(text.format(amount=yuan(abs(net)), **words))
         text = _("{entity}收入 {amount}。").format(amount=yuan(income[entity]), **words)
         yield own.answer(
             f"entity_income/{entity}",
             _("{period}{entity}收入多少？").format(**words),
-            joined(text, _surplus(income[entity], expense[entity])),
+            text,
             _("{entity}的收入").format(**words),
             income[entity],
-        )
+        )._replace(details=(_surplus(income[entity], expense[entity]), *details))
         yield own.answer(
             f"entity_spending/{entity}",
             _("{period}{entity}支出多少？").format(**words),
             _("{entity}支出 {amount}。").format(amount=yuan(expense[entity]), **words),
             _("{entity}的支出").format(**words),
             expense[entity],
-        )
+        )._replace(details=tuple(details))
 
 
 def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
@@ -281,12 +247,8 @@ def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
                 said = text.format(category=label, amount=yuan(value))
                 asked = question.format(period=title, category=label)
                 answer = wording.answer(f"{name}/{category}", asked, said, label, value)
-                others = other_categories(
-                    books.village, books.resources, category, is_income=side == "income"
-                )
-                opposite = other_side(books.village, books.resources, category, is_income=side == "income")
-                remarks = (*opposite, *others, *answer.remarks, *negative_remarks([(category, value)]))
-                yield with_shares(answer._replace(remarks=remarks), shares)
+                quote = largest_unsorted(books.village, books.resources, category)
+                yield with_shares(answer._replace(details=quote), shares)
 
 
 def _large(wording: LedgerWording, title: str) -> Answer:
@@ -300,8 +262,6 @@ def _large(wording: LedgerWording, title: str) -> Answer:
         text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large))
     question = _("{period}有哪些过万的支出？").format(period=title)
     said = text.format(size=size, count=len(large), amount=yuan(total))
-    if count := sum(payment.is_questioned for payment in large):
-        said = joined(said, questioned_sentence(count))
     answer = wording.answer("large", question, said, _("过万的支出合计"), total if large else None)
     lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
     if rest := large[_MOST_LINES:]:
@@ -312,5 +272,5 @@ def _large(wording: LedgerWording, title: str) -> Answer:
         lines=tuple(lines),
         lines_title=_("每一笔") if lines else "",
         may_name_persons=True,
-        remarks=(*answer.remarks, *wording.books.notes_on(large)),
+        details=refunds_among(large),
     )

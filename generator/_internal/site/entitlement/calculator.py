@@ -11,7 +11,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File
-from generator._internal.site.answers.remarks.later_notices import held_changes, later_changes
+from generator._internal.site.answers.documents import changes_of
 from generator._internal.site.entitlement.standards import StandardsCard, dropped_cards, standards_cards
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME, compact, with_digest
 from generator._internal.site.village_data import VillageData
@@ -61,7 +61,7 @@ def item_calculator(village_data: VillageData, item: DisclosureItem) -> Calculat
 
 
 def _calculated(view: CalculatorView) -> CalculatorView | None:
-    cards = tuple(card._replace(note="") for card in view.cards if card.kind)
+    cards = tuple(card for card in view.cards if card.kind)
     return CalculatorView(cards, view.script) if cards else None
 
 
@@ -104,13 +104,12 @@ def _is_last_of_its_payer(plan: Resource, newest: Period, payers: set[tuple[obje
 
 
 def _may_be_unpaid(village_data: VillageData, plan: Resource) -> bool:
-    """Return whether a dividend's day is still to come, or a document of this year may have moved it."""
+    """Return whether a dividend's day is still to come, or a document of this year has changed it."""
     rule, table = plan.item.entitlement, village_data.tables.get(plan.path)
     if rule is None or not rule.per_share or table is None:
         return False
     days = [cell for cell in table.values.get(rule.paid, ()) if isinstance(cell, date)]
     this_year = village_data.now("year").start
     return not all(map(village_data.is_past, days)) or any(
-        notice.period.start >= this_year
-        for notice in (*later_changes(village_data, plan), *held_changes(village_data, plan))
+        notice.period.start >= this_year for notice in changes_of(village_data, plan)
     )

@@ -2,40 +2,27 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from functools import reduce
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule
 from generator._internal.model.resource import Resource
-from generator._internal.site.answers.declared.document_notes import note_remark
 from generator._internal.site.answers.document_names import document_name
+from generator._internal.site.answers.documents import change_remarks
+from generator._internal.site.answers.group_rates import group_average, group_rates
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.answers.remarks.group_rates import group_average, group_rates
-from generator._internal.site.answers.remarks.later_amendments import amendment_remarks
-from generator._internal.site.answers.remarks.later_documents import later_remarks
-from generator._internal.site.answers.remarks.later_notices import deadline_remarks
 from generator._internal.site.answers.time_spans import files_of
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit, join_sentences
+from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit
 from generator._internal.site.village_data import VillageData
 
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
-# An area, a number of persons or a cap. Whom it binds, and how, is not read from the words.
-_CAP = re.compile(
-    "最[多高少低]|[上下为]限|限额|封顶|不[得能]?超过"
-    "|[减折一]半|[一二三四五六七八九]折|抵扣|扣[除回发减]|不(?:参[加与]|享[受有])|除外"
-)
-_LIMIT = re.compile(
-    rf"[\d一二两三四五六七八九十百千万半] ?[多余个]?(?:亩|分地|公顷|平方|[人口户元])|{_CAP.pattern}"
-)
 _NOTE = "备注"
 _Record = Mapping[str, Any]
 
@@ -45,7 +32,7 @@ class RateView(NamedTuple):
 
     The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
     band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
-    ``limit`` stands before a result in place of ``who``, and quotes the words that may bound it.
+    ``limit`` stands before a result in place of ``who``, and quotes the rate's remark.
     """
 
     who: str
@@ -75,7 +62,7 @@ class StandardsCard(NamedTuple):
     """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
 
     ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
-    year or held back, that a later document may change it, or what else speaks against it.
+    year or held back, that a later document has changed it, or what else speaks against it.
     """
 
     anchor: str
@@ -86,9 +73,9 @@ class StandardsCard(NamedTuple):
     warning: str
     schemes: tuple[SchemeView, ...]
     source: ListLink
-    # How many later meetings and notices there are; a page with the answer has said it.
+    # Always empty; counties' templates may name it.
     note: str = ""
-    # What follows every result of a document: its day of payment, and its own remark.
+    # What follows every result of a document: its day of payment.
     terms: str = ""
 
 
@@ -105,29 +92,24 @@ def standards_cards(
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = _other_year(resource, records, village_data.now("year").start)
-    remarks = (
-        *deadline_remarks(village_data, resource),
-        *amendment_remarks(village_data, resource),
-        *remarks_on(village_data, [resource]),
-    )
-    warning = reduce(join_sentences, remarks, warning).strip()
-    note = "".join(later_remarks(village_data, resource))
+    remarks = (*change_remarks(village_data, resource), warning, *remarks_on(village_data, [resource]))
+    warning = next(filter(None, remarks), "")
     own_name = document_name(village_data, resource)
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
         if chosen:
             schemes = tuple(_schemes(resource, rule, chosen, kind))
-            own_anchor, terms = f"{anchor}-{kind or 'other'}", _terms(village_data, resource, rule, chosen[0])
+            own_anchor, terms = f"{anchor}-{kind or 'other'}", _terms(resource, rule, chosen[0])
             yield StandardsCard(
-                own_anchor, kind, heading, label, wrong, warning, schemes, source, note, terms
+                own_anchor, kind, heading, label, wrong, warning, schemes, source, terms=terms
             )
 
 
-def _terms(village_data: VillageData, resource: Resource, rule: EntitlementRule, record: _Record) -> str:
-    paid, remark = record.get(rule.paid), note_remark(village_data, resource)
+def _terms(resource: Resource, rule: EntitlementRule, record: _Record) -> str:
+    paid = record.get(rule.paid)
     if not resource.item.is_document or not isinstance(paid, date) or not record[rule.rate]:
-        return remark
-    return join_sentences(_("从 {day}起发放。").format(day=day(paid)), remark).strip()
+        return ""
+    return _("从 {day}起发放。").format(day=day(paid))
 
 
 def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
@@ -270,31 +252,7 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
         elif kind != LISTED:
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=per, figure=money)
             view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
-        if kind in (AGE, AREA):
-            view = view._replace(limit=_limit(rule, record, per if kind == AREA else ""))
-        elif kind == SHARES and (caps := _caps(rule, record)):
-            view = view._replace(limit=" ".join(filter(None, (who, _condition(caps, per)))))
+        if kind in (AGE, AREA) and (note := record.get(_NOTE)):
+            limit = _("{who}（{note}），符合条件的话：") if who else _("{note}，符合条件的话：")
+            view = view._replace(limit=limit.format(who=who, note=note))
         yield view
-
-
-def _limit(rule: EntitlementRule, record: _Record, area: str) -> str:
-    """Return the condition of a result if a rate's words name a limit; ``area`` is "" for a rate by age."""
-    who, *others = (str(record.get(name) or "") for name in dict.fromkeys((rule.who, _NOTE, *rule.show)))
-    limits = [text for text in others if _LIMIT.search(text)]
-    if not limits and not _LIMIT.search(who):
-        return ""
-    return _condition((who, *limits), area)
-
-
-def _caps(rule: EntitlementRule, record: _Record) -> list[str]:
-    """Return the sentences of a plan that name a cap; its other sums are no condition."""
-    texts = (str(record.get(name) or "") for name in rule.show)
-    return [one.strip() for text in texts for one in re.split("[。；]", text) if _CAP.search(one)]
-
-
-def _condition(texts: Sequence[str], unit: str) -> str:
-    words = _("、").join(_("「{label}」").format(label=text) for text in texts if text)
-    if not unit:
-        return _("这一项写着{words}，合不合，要问村里。符合条件的话：").format(words=words)
-    wording = _("这一项写着{words}，合不合、算几{unit}，要问村里。{number} {unit}都能算的话：")
-    return wording.format(words=words, unit=unit, number="{number}")

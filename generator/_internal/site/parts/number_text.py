@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
@@ -121,4 +122,11 @@ def month_day(value: date | None) -> str:
         return ""
     return _("{month} 月 {day} 日").format(
         month=value.month, day=value.day, month_name=month_name(value.month)
+    )
+
+
+def qualified(text: str, phrases: Sequence[str]) -> str:
+    """Return ``text`` with ``phrases`` in brackets behind it."""
+    return (
+        _("{text}（{qualifiers}）").format(text=text, qualifiers=_("，").join(phrases)) if phrases else text
     )

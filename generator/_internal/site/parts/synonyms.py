@@ -8,8 +8,6 @@ from pathlib import Path
 
 _SOURCE = Path(__file__).parents[1] / "search" / "synonyms.txt"
 _COMMENT = "#"
-# Two characters are often part of another word, or name a whole kind: 补贴, 补助.
-_TELLING = 3
 
 
 def synonym_lines() -> list[str]:
@@ -25,14 +23,6 @@ def _names() -> tuple[dict[str, list[str]], re.Pattern[str]]:
     )
     names = {word: words for words in lines for word in words}
     return names, re.compile("|".join(sorted(names, key=len, reverse=True)))
-
-
-def other_names(text: str) -> set[str]:
-    """Return what else the matters in ``text`` are called: 医保 for 新农合."""
-    names, pattern = _names()
-    return {
-        one for word in pattern.findall(text) for one in names[word] if max(len(word), len(one)) >= _TELLING
-    }
 
 
 def in_plain_words(text: str) -> str:

@@ -17,7 +17,7 @@ from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
 from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
-from generator._internal.site.answers.ledger_answers import month_remarks
+from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
 from generator._internal.site.ledger_summary import by_period
@@ -27,8 +27,8 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.township_answers import township_answers_file
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import passing_sums, told_passing
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
+from generator._internal.site.year.passing_money import moved_remarks, passing_remarks, passing_sums
 
 _MOST_TOLD = 3
 _REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStatus.NIL, ObligationStatus.HELD)
@@ -68,8 +68,8 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
             is_partial = any(one.period == period and one.is_held_back for one in resources)
             is_outdated = any(one.period > period and one.is_held_back for one in resources)
             files = [one.resource for one in summaries if one.resource.period == period]
-            passing = passing_sums(village_data, files)
-            remarks = set(month_remarks(village_data, files)).difference(told_passing(passing))
+            passing = [(side, category, str(value)) for side, category, value in passing_sums([summary])]
+            remarks = (*remarks_on(village_data, files), *moved_remarks(village_data, files[-1]))
             shared = (left_out, is_partial, is_outdated, bool(remarks), passing)
             for account in summary.accounts:
                 own = in_yuan(summary, [account])
@@ -200,7 +200,12 @@ def _card(village: VillageSummary) -> VillageCard:
         return VillageCard(village.name, url, note, lines=lines, cautions=lines)
     balance, told = rounded_amount(total_of(books, "closing")), tuple(book_lines(books))
     return VillageCard(
-        village.name, url, note, balance, told, (told[0], *_omissions(books), *told_passing(books[0].passing))
+        village.name,
+        url,
+        note,
+        balance,
+        told,
+        (told[0], *_omissions(books), *passing_remarks(books[0].passing)),
     )
 
 
@@ -214,7 +219,7 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
     yield from _omissions(books)
     income, expense = (rounded_amount(total_of(books, figure)) for figure in ("income", "expense"))
     yield _("{period}收入 {income}，支出 {expense}").format(period=period, income=income, expense=expense)
-    yield from told_passing(books[0].passing)
+    yield from passing_remarks(books[0].passing)
 
 
 def _omissions(books: Sequence[NewestBooks]) -> Iterator[str]:

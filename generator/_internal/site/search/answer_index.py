@@ -11,10 +11,10 @@ from generator._internal.model.answer_rule import LEDGER_ANSWERS, TIMES
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.site import ANSWERS, File
 from generator._internal.site.answers.answer import Answer, AnswerLine
+from generator._internal.site.answers.documents import changes_of
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
 from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
-from generator._internal.site.answers.remarks.later_documents import MOST_NAMED, linked_documents
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
 from generator._internal.site.parts.charts import bar_percent
@@ -33,7 +33,7 @@ _GUIDE = "guide/"
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
     *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
-    *("books", "long", "later"),
+    *("books", "details", "later"),
 )
 
 
@@ -118,7 +118,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "lines": [_cells(line, home, longest) for line in answer.lines],
         "out": answer.is_outgoing,
         "remarks": answer.remarks,
-        "long": next((at for at, one in enumerate(answer.remarks, 1) if one == answer.long_note), 0),
+        "details": answer.details,
         "uncompared": answer.uncompared,
         "private": has_private_lines(answer),
         "later": village_data.once(_later_lines).get(answer.url.partition("#")[0]),
@@ -132,7 +132,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
 
 
 def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, str, str]]]:
-    """Return by a record's address the first documents that may have changed it, as lines."""
+    """Return by a record's address the documents that have changed it, as lines."""
     return {
         village_data.resource_url(resource): [
             (
@@ -141,7 +141,7 @@ def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, st
                 day(one.period.start),
                 village_data.resource_url(one).removeprefix(village_data.url),
             )
-            for one in linked_documents(village_data, resource)[:MOST_NAMED]
+            for one in changes_of(village_data, resource)
         ]
         for resource in village_data.checked_village.package.resources
     }

@@ -11,10 +11,8 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.model.spoken_references import row_keys
+from generator._internal.site.answers.documents import lapse_of, title_notes
 from generator._internal.site.answers.named_persons import lists_persons
-from generator._internal.site.answers.remarks.later_documents import later_notes
-from generator._internal.site.answers.remarks.later_notices import caution_of
-from generator._internal.site.answers.remarks.notices import lapse_of
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
@@ -334,7 +332,6 @@ def _note(village_data: VillageData, resource: Resource) -> str:
     if resource.is_held_back:
         return _("待更正")
     if resource_title(resource) != resource.title:
-        moved = filter(None, (caution_of(village_data, resource), *later_notes(village_data, resource)))
-        doubts = (*lapse_of(village_data, resource), *moved)
+        doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))
         return " · ".join((resource.period.title, *doubts, translate_term(resource.item.title)))
     return translate_term(village_data.config.settings.categories[resource.item.category])

@@ -7,6 +7,7 @@ from functools import reduce
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.time_spans import begun, events_of_year, source_of
 from generator._internal.site.answers.village_answers import year_answers
@@ -65,12 +66,8 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         end=newest.period.end,
         source=source_of(village_data, newest),
         url=village_data.resource_url(newest),
-        remarks=(
-            *((hidden.format(days=days),) if days else ()),
-            _("按名单的日子算，不是按批准的日子；同一户可能不止一条。"),
-            *(held.format(title=one.title) for one in events if one.is_held_back),
-        ),
-    )
+        details=(hidden.format(days=days),) if days else (),
+    ).noting(held.format(title=one.title) for one in events if one.is_held_back)
 
 
 def _hospitality(village_data: VillageData) -> Iterator[Answer]:
@@ -82,7 +79,7 @@ def _hospitality(village_data: VillageData) -> Iterator[Answer]:
                 item=lead.item,
                 name=GUESTS,
                 asked=(_("有没有招待费？"), *_ASKED_OF_GUESTS),
-                sentence=_("{span}，{text}").format(span=lead.span, text=listing.guests_sentence()),
+                sentence=listing.guests_sentence(),
                 span=lead.span,
                 start=lead.start,
                 end=lead.end,
@@ -117,5 +114,4 @@ def _fines(village_data: VillageData) -> Iterator[Answer]:
             end=resource.period.end,
             source=source_of(village_data, resource),
             url=url,
-            remarks=(_("这是村规民约的原文；法律法规另有处罚的，不在这里。"),),
-        )
+        ).noting(change_remarks(village_data, resource))

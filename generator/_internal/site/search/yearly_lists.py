@@ -10,10 +10,9 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.figures import number
-from generator._internal.site.answers.remarks.other_records import other_lists
-from generator._internal.site.answers.time_spans import series_of, source_of
+from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import lead_answer
-from generator._internal.site.parts.number_text import YUAN, join_sentences
+from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village_data import VillageData
 
 _YEARS = 2
@@ -73,8 +72,4 @@ def _with_sum(village_data: VillageData, answer: Answer, newest: Resource) -> An
     told = _("正在公示的 {span}名单合计 {amount}。").format(
         span=lead.span, amount=number(lead.value, YUAN).text
     )
-    # The sentence names the other lists itself, unless one is held back.
-    is_named = not any(one.is_held_back for one in series_of(village_data, newest))
-    named = other_lists(village_data, newest) if is_named else ()
-    remarks = tuple(one for one in lead.omissions if one not in named)
-    return answer._replace(sentence=join_sentences(told, answer.sentence), remarks=remarks)
+    return answer._replace(sentence=told, details=(answer.sentence,), remarks=lead.remarks)

@@ -63,7 +63,7 @@ def _debt(village_data: VillageData) -> ListLink | None:
         return ListLink(answer.in_short, "", None, answer.url)
     figure = rounded_amount(answer.value, answer.unit)
     title = _("{heading} {figure}").format(heading=answer.heading, figure=figure)
-    note = " · ".join(filter(None, (answer.span, nothing, " ".join(answer.beside_figure))))
+    note = " · ".join(filter(None, (answer.span, nothing, " ".join(answer.remarks))))
     return ListLink(title, note, None, answer.url)
 
 

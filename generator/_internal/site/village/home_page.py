@@ -18,7 +18,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
-from generator._internal.site.answers.remarks.later_documents import later_notes
+from generator._internal.site.answers.documents import title_notes
 from generator._internal.site.answers.time_spans import months_of, months_text
 from generator._internal.site.answers.year_answers import entity_sentence
 from generator._internal.site.downloads.data_zip import NAME as ZIP
@@ -329,7 +329,7 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
         times = sum(not entry.is_update for entry in village_data.corrections.of(obligation.resource.path))
-        notes = (*later_notes(village_data, obligation.resource), note_of(obligation, times))
+        notes = (*title_notes(village_data, obligation.resource), note_of(obligation, times))
         return ListLink(
             title,
             " · ".join(filter(None, notes)),

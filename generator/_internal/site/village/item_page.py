@@ -271,7 +271,7 @@ def _newest(obligations: list[Obligation]) -> list[Obligation]:
 
 
 def rule_book_jumps(village_data: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
-    """Return URL, title and everyday keywords of each article in an item's newest set of rules."""
+    """Return URL and title of each article in an item's newest set of rules."""
     published = [
         resource for resource in village_data.items.get(item.name, ()) if resource.path in village_data.tables
     ]
@@ -279,7 +279,7 @@ def rule_book_jumps(village_data: VillageData, item: DisclosureItem) -> tuple[tu
     for table in published[-1].parts.values() if published else ():
         if is_rule_book(table):
             url = village_data.resource_url(published[-1])
-            jumps = jumps_to(articles_of(table), village_data.config)
+            jumps = jumps_to(articles_of(table))
             return tuple((f"{url}#a{number}", title, words) for number, title, words in jumps)
     return ()
 

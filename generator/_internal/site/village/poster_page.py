@@ -25,7 +25,6 @@ from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.home_page import site_name
 from generator._internal.site.village.period.period_page import PeriodView, period_view
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import passing_remarks
 
 PAPERS = ("a4", "a3")  # paper sizes
 # About five A4 pages: readable on a wall, and printed in under two seconds.
@@ -79,6 +78,7 @@ class PosterView:
     reference: str
     contacts: tuple[tuple[str, str, str], ...]
     log_head: str = ""
+    # Always empty; counties' templates may name it.
     remarks: tuple[str, ...] = ()
 
 
@@ -150,7 +150,6 @@ def poster_view(
         reference=reference_of(resource),
         contacts=tuple((c.title, c.phone, c.hours) for c in contacts[:1]),
         log_head=_grouped(log_head[:_HEAD_DIGITS]),
-        remarks=passing_remarks(village_data, [resource]),
     )
 
 

@@ -219,8 +219,8 @@ def _money(village_data: VillageData, resource: Resource) -> str:
     summary, closed_totals = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
     if summary is not None:
         factor = money_factor(summary.unit) or ZERO
-        totals["income"] = factor * sum((entity_totals.income for entity_totals in summary.accounts), ZERO)
-        totals["expense"] = factor * sum((entity_totals.expense for entity_totals in summary.accounts), ZERO)
+        totals["income"] = factor * sum((one.income + one.passed_in for one in summary.accounts), ZERO)
+        totals["expense"] = factor * sum((one.expense + one.passed_out for one in summary.accounts), ZERO)
     for table in (resource.table, *resource.parts.values()) if summary is None else ():
         columns = [f for f in _money_columns(table) if not f.is_derived]
         roles = ("amount",) if resource.item.is_private else MONEY_ROLES

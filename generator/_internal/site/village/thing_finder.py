@@ -9,6 +9,7 @@ from functools import cached_property
 from itertools import pairwise
 from typing import Any, TypeAlias
 
+from generator._internal.checks.books.citations import read_refs
 from generator._internal.checks.books.newest_rows import is_same_thing
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.wording import are_apart, citation_pattern
@@ -126,16 +127,32 @@ class Things:
         defining_rows = {one: rows for things in self._by_key.values() for one, rows in things.items()}
         citing_rows: dict[ThingId, list[Entry]] = {}
         for resource, table in self._public_tables if defining_rows else ():
-            entries: Sequence[Entry] = ()
-            citations = {(thing, index) for _column, index, thing in self._citations(resource, table)}
-            for thing, index in sorted(citations):
-                if thing in defining_rows:
-                    entries = entries or list(_entries(resource, table))
-                    citing_rows.setdefault(thing, []).append(entries[index])
+            cited: dict[ThingId, list[Entry]] = {}
+            # What a meeting decided on a thing takes the place of its minutes' mention.
+            for own in (table, *(one for one in resource.parts.values() if one.schema.name_of("link"))):
+                cited |= self._citing_rows(resource, own)
+            for thing, entries in cited.items():
+                citing_rows.setdefault(thing, []).extend(entries)
         return {
             thing: Thing(thing, tuple(entries), tuple(citing_rows.get(thing, ())))
             for thing, entries in defining_rows.items()
         }
+
+    def _citing_rows(self, resource: Resource, table: Table) -> dict[ThingId, list[Entry]]:
+        citations = sorted({(thing, index) for _column, index, thing in self._citations(resource, table)})
+        entries, rows = list(_entries(resource, table)) if citations else [], dict[ThingId, list[Entry]]()
+        for thing, index in citations:
+            rows.setdefault(thing, []).append(entries[index])
+        return rows
+
+    @cached_property
+    def by_row(self) -> Mapping[tuple[str, int], Sequence[Thing]]:
+        """Return the things that a row names, by its record's path and its index."""
+        things: dict[tuple[str, int], list[Thing]] = {}
+        for thing in self.by_id.values():
+            for entry in thing.others:
+                things.setdefault((entry.resource.path, entry.index), []).append(thing)
+        return things
 
     def left_open(self, thing: Thing, period: Period) -> Entry | None:
         """Return a thing's last row before ``period``, if it is unfinished and no later row continues it."""
@@ -213,6 +230,13 @@ class Things:
         # A summary table cites a thing only to explain a total of many things.
         if not self._item_by_word or item.has_check(CrossTotal):
             return
+        column = table.schema.name_of("link") or ""
+        links = {index: read_refs(cell) for index, cell in enumerate(table.texts.get(column, ())) if cell}
+        for index, refs in links.items():
+            for ref in refs:
+                items = (name for word, name in self._item_by_word.items() if ref.word in ("", word))
+                if len(keys := [(name, ref.key) for name in items if (name, ref.key) in self._by_key]) == 1:
+                    yield column, index, keys[0]
         pattern = citation_pattern(tuple(self._item_by_word))
         for field in table.schema.fields:
             texts = table.texts.get(field.name, ())
@@ -220,7 +244,9 @@ class Things:
                 continue
             for index, text in enumerate(texts):
                 for match in pattern.finditer(text):
-                    yield field.name, index, (self._item_by_word[match[1]], match[2])
+                    # The column overrules what the words cite of the same kind.
+                    if all(ref.word != match[1] for ref in links.get(index, ())):
+                        yield field.name, index, (self._item_by_word[match[1]], match[2])
 
     def _is_key(self, item: str, column: str) -> bool:
         rules = (r.item.things for r, _table in self._public_tables if r.item.name == item)

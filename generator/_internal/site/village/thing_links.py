@@ -58,7 +58,7 @@ def linked_cells(
 
 def _linked(text: str, thing: Thing, target: str) -> str:
     """Return ``text``, which is escaped, with a link to ``thing`` in or behind it."""
-    if text.startswith("<a"):
+    if text.startswith("<a") and text.endswith("</a>"):
         return text  # no link stands within another
     key = str(escape(thing.key))
     for space in (" ", ""):
@@ -75,8 +75,9 @@ def things_named(village_data: VillageData, resource: Resource) -> tuple[ListLin
     table = village_data.tables.get(resource.path)
     if table is None or not resource.item.is_document:
         return ()
-    things = {thing.id: thing for _column, _index, thing in village_data.things.named_in(resource, table)}
-    return tuple(thing_line(village_data, thing) for thing in things.values())
+    things = village_data.things.by_id.values()
+    named = (thing for thing in things if any(one.resource is resource for one in thing.others))
+    return tuple(thing_line(village_data, thing) for thing in named)
 
 
 def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:

@@ -10,6 +10,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from markupsafe import Markup
 
 from generator._internal.checks.arithmetic.row_arithmetic import Counts
+from generator._internal.checks.books.citations import read_refs
 from generator._internal.checks.books.wording import citation_pattern
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.messages import _, ngettext, translate_term
@@ -18,6 +19,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import is_sayable
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.documents import head_cell, title_notes
 from generator._internal.site.answers.village_answers import thing_answer
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.parts.html_tables import format_cell, heading
@@ -142,7 +144,10 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
 
 def _uncited(thing: Thing) -> str:
     """Return a remark unless the entries that cite a thing add up to what its own row says was paid."""
-    paid = thing.newest.cell(thing.rule.done)
+    paid, off_books = map(
+        thing.newest.cell, (thing.rule.done, thing.newest.table.schema.name_of("off_books"))
+    )
+    paid = paid and paid - (off_books or 0)
     entries = [entry for entry in thing.others if entry.resource.item.is_ledger]
     sides = (
         sum(entry.cell(entry.table.schema.name_of(role)) or 0 for entry in entries)
@@ -199,11 +204,18 @@ def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
         else:
             documents.remove(document)
             dated.append(
-                (when, order, word, note or _part_counts(document), _url(village_data, document), False)
+                (
+                    when,
+                    order,
+                    word,
+                    _document_note(village_data, document, note),
+                    _url(village_data, document),
+                    False,
+                )
             )
     for entry in (*documents, *(entry for entry in thing.others if not _is_document(entry))):
         if (when := _day_of(entry)) is not None:
-            note = _part_counts(entry) if _is_document(entry) else _amounts_text(entry)
+            note = _document_note(village_data, entry) if _is_document(entry) else _amounts_text(entry)
             dated.append((when, len(dated), _title(thing, entry), note, _url(village_data, entry), False))
     dated.sort(key=lambda event: event[:2])
     events = []
@@ -213,6 +225,16 @@ def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
         events.append(ThingEvent(day_text, title, note, url, is_planned or not village_data.has_come(when)))
         year = when.year
     return tuple(events)
+
+
+def _document_note(village_data: VillageData, entry: Entry, stated: str = "") -> str:
+    """Return what a meeting decided on the thing; of another document what is ``stated``, or its counts."""
+    note = stated or _part_counts(entry)
+    if result := entry.text("result"):
+        until = entry.cell(entry.table.schema.name_of("until"))
+        terms = (translate_term(result), _amounts_text(entry), until and _("到 {day}").format(day=day(until)))
+        note = _("：").join((entry.text("lead"), _("，").join(filter(None, terms))))
+    return _("；").join(filter(None, (note, *title_notes(village_data, entry.resource))))
 
 
 def _part_counts(entry: Entry) -> str:
@@ -323,7 +345,7 @@ def _corrections(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:
 
 
 def _is_named_in(thing: Thing, cell: str) -> bool:
-    if cell == thing.key:
+    if cell == thing.key or (thing.rule.cited, thing.key) in read_refs(cell):
         return True
     cited = citation_pattern((thing.rule.cited,)).findall(cell) if thing.rule.cited else ()
     return any(key == thing.key for _word, key in cited)
@@ -350,7 +372,8 @@ def _url(village_data: VillageData, entry: Entry) -> str:
 
 
 def _day_of(entry: Entry) -> date | None:
-    when = entry.cell(entry.table.schema.name_of("date"))
+    is_head = _is_document(entry)
+    when = head_cell(entry.resource, "date") if is_head else entry.cell(entry.table.schema.name_of("date"))
     return when if isinstance(when, date) else None
 
 

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from generator._internal.model.item import ThingRule
 from generator._internal.site.village.thing_finder import Entry
-from generator._internal.system.lazy_regex import lazy_regex
 
 # For each state, the first step that has not been taken in it.
 _NEXT_STEP = {"未开工": "开工", "施工中": "完工", "停工": "完工", "已终止": "到期"}
 _FINISHED = ("已完工", "已验收")
-_FAILED = lazy_regex("不合格|[不未没]有?通过|整改|返工")
 
 
 def untaken_steps(rule: ThingRule, entry: Entry) -> list[str]:
@@ -28,10 +26,10 @@ def closing_columns(rule: ThingRule) -> list[str]:
     return [column for column, step in rule.steps.items() if f"已{step}" in _FINISHED]
 
 
-def objection(rule: ThingRule, entry: Entry) -> str:
-    """Return the outcome of a step, such as the inspection, if it found fault; else ""."""
+def outcomes_of(rule: ThingRule, entry: Entry) -> list[str]:
+    """Return what a row says came of its steps, such as the inspection, word for word."""
     outcomes = (entry.cell(column) for column in rule.now if column in rule.steps)
-    return next((text for text in outcomes if isinstance(text, str) and _FAILED.search(text)), "")
+    return [text for text in outcomes if isinstance(text, str)]
 
 
 def state_of(rule: ThingRule, entry: Entry) -> str:

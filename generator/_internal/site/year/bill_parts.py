@@ -15,7 +15,6 @@ from generator._internal.site.answers.ledger_payments import Payment
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.time_spans import previous
 from generator._internal.site.ledger_summary import (
-    EntityTotals,
     LedgerSummary,
     by_period,
     sum_periods,
@@ -24,7 +23,8 @@ from generator._internal.site.parts.charts import bar_percent
 from generator._internal.site.parts.number_text import YUAN, amount, day, in_unit, month_day, plain_amount
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
-from generator._internal.site.year.ledger_words import icon_of
+from generator._internal.site.year.ledger_icons import icon_of
+from generator._internal.site.year.passing_money import passing_lines, passing_sums
 
 
 class BillRow(NamedTuple):
@@ -84,10 +84,14 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
         EntityPart(
             translate_term(own.entity),
             (
-                *([(_("期初"), amount(own.opening))] if _adds_up(own) else []),
+                *([(_("期初"), amount(own.opening))] if own.opening + own.change == own.closing else []),
                 (translate_term(summaries[-1].income), amount(own.income)),
                 (translate_term(summaries[-1].expense), amount(own.expense)),
                 *([(_("内部转账净额"), amount(own.moved))] if own.moved else []),
+                *(
+                    (label, amount(value))
+                    for label, value in passing_lines(passing_sums(summaries, own.entity))
+                ),
                 (_("期末"), amount(own.closing)),
             ),
         )
@@ -111,7 +115,7 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     closing = _("{day}账上有").format(day=day(last)) if last else _("期末")
     has_gap = any(a.resource.period.following != b.resource.period for a, b in pairwise(summaries))
     joined = sum((b.opening - a.closing for a, b in pairwise(totals)), ZERO)
-    if has_gap or totals[0].opening + joined + net + moved != totals[-1].closing:
+    if has_gap or totals[0].opening + joined + sum(t.change for t in totals) != totals[-1].closing:
         return ((closing, yuan(totals[-1].closing)),)
     since = month_day(before) if before.year == summaries[-1].resource.period.end.year else _("上年底")
     earlier = [] if summaries[0].resource.position else previous(village_data, summaries[0].resource)
@@ -124,13 +128,10 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
         (_("{day}账上有").format(day=since), yuan(opening)),
         *([(change, yuan(abs(joined)))] if joined else []),
         (surplus if net else _("＋ 收支相抵"), yuan(abs(net))),
+        *((label, yuan(value)) for label, value in passing_lines(passing_sums(summaries))),
         *([(_("＋ 内部转账净额"), yuan(moved))] if moved else []),
         (_("＝ {what}").format(what=closing), yuan(totals[-1].closing)),
     )
-
-
-def _adds_up(totals: EntityTotals) -> bool:
-    return totals.opening + totals.income - totals.expense + totals.moved == totals.closing
 
 
 def category_name(category: str) -> str:

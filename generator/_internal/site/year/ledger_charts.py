@@ -17,10 +17,9 @@ from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.remarks.caveats import partial_periods
-from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, by_period
+from generator._internal.site.ledger_summary import FIGURES, EntityTotals, LedgerSummary, by_period
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.entry_remarks import passing_remarks
 
 MOST_PERIODS = 12
 # In pixels: the longest column up and the longest down together, and the room for a label at each end.
@@ -102,15 +101,9 @@ def in_yuan(summary: LedgerSummary, accounts: Sequence[EntityTotals] | None = No
     accounts = summary.accounts if accounts is None else accounts
     if factor == 1 and len(accounts) == 1:
         return accounts[0]
-    opening = income = expense = moved = closing = ZERO
-    for account in accounts:
-        opening += factor * account.opening
-        income += factor * account.income
-        expense += factor * account.expense
-        moved += factor * account.moved
-        closing += factor * account.closing
+    sums = (factor * sum((getattr(one, name) for one in accounts), ZERO) for name in FIGURES)
     entity = accounts[0].entity if len(accounts) == 1 else ""
-    return EntityTotals(entity, opening, income, expense, moved, closing)
+    return EntityTotals(entity, *sums)
 
 
 def short_title(period: Period) -> str:
@@ -210,14 +203,8 @@ def _change(difference: Decimal, since: str) -> str:
 def recent_flows(
     village_data: VillageData, item: str, summaries: Sequence[LedgerSummary]
 ) -> FlowChart | None:
-    """Return the columns of the newest periods, with what of their sums only passed through."""
-    flows = flow_chart(summaries, village_data.item_url(item), partial_periods(village_data, item))
-    if flows is None:
-        return None
-    drawn = {period for period, _summary in periods_of(summaries)}
-    ledgers = [one for one in village_data.items[item] if one.period in drawn]
-    remarks = passing_remarks(village_data, ledgers, _("图上各期合起来"))
-    return flows._replace(findings=(*flows.findings, *remarks))
+    """Return the columns of an item's newest periods."""
+    return flow_chart(summaries, village_data.item_url(item), partial_periods(village_data, item))
 
 
 def flow_chart(

@@ -12,11 +12,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.time_spans import (
-    STATEMENTS,
-    bill_url,
-    year_span,
-)
+from generator._internal.site.answers.time_spans import STATEMENTS, bill_url, year_span
 from generator._internal.site.answers.year_answers import year_remarks
 from generator._internal.site.ledger_summary import LedgerSummary, unit_of
 from generator._internal.site.village.home_page import main_ledger_item
@@ -107,12 +103,12 @@ def span_of(village_data: VillageData, year: LedgerYear) -> str:
 
 
 def left_out(village_data: VillageData, year: LedgerYear) -> Iterator[str]:
-    """Yield what the year's sums leave out, also the months that are over but not there."""
+    """Yield the note on what the year's sums leave out."""
     counted = [summary.resource for summary in year.summaries]
     if not counted:
         yield from (_("{title}待更正，更正前不公布数字").format(title=r.title) for r in year.held_back)
         return
-    yield from year_remarks(village_data, counted, year.held_back)
+    yield from year_remarks(village_data, counted, year.held_back)[:1]
 
 
 def category_sums(

@@ -24,7 +24,7 @@ from generator._internal.site.year.bill_parts import (
     side_rows,
 )
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
-from generator._internal.site.year.ledger_words import icon_of
+from generator._internal.site.year.ledger_icons import icon_of
 from generator._internal.site.year.ledger_year import bill_of, category_sums
 
 _LARGEST = 3

@@ -19,22 +19,24 @@ from generator._internal.site.answers.ledger_payments import (
     Payment,
     decision_on,
     listed_payments,
-    questioned_sentence,
+    refunds_among,
 )
 from generator._internal.site.answers.remarks.caveats import is_complete
+from generator._internal.site.ledger_summary import SIDES
 from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.parts.pagination import part_url
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import category_name, yuan
-from generator._internal.site.year.entry_remarks import payment_remarks
-from generator._internal.site.year.ledger_words import HOSPITALITY, HOSPITALITY_WORDS, MEETING, MEETING_HELD
 from generator._internal.site.year.ledger_year import LedgerYear, category_sums, left_out, span_of, year_url
+from generator._internal.site.year.passing_money import passing_remarks, passing_sums
 
 ROWS_PER_PAGE = 500
 # The name of the answer on what was spent on hospitality.
 GUESTS = "guests"
+# A ready-made search, whose hits are listed and never added up.
+_GUEST_WORDS = ("招待", "接待", "宴请", "餐", "饭", "烟", "酒")
 # The style sheet has a rule for each of so many kinds; the last takes all further categories.
 _MOST_KINDS = 16
 
@@ -50,11 +52,6 @@ class PaymentKind:
     pages: tuple[int, ...]
 
 
-def _with_questioned(text: str, payments: Sequence[Payment]) -> str:
-    count = sum(payment.is_questioned for payment in payments)
-    return join_sentences(text, questioned_sentence(count)) if count else text
-
-
 class YearPayments:
     """A year's ``payments``, the largest first, and their ``kinds`` by anchor."""
 
@@ -68,7 +65,7 @@ class YearPayments:
         self._guests = {
             row
             for row, payment in enumerate(self.payments)
-            if HOSPITALITY.search(f"{payment.label} {payment.kind} {payment.note}")
+            if any(map(f"{payment.label} {payment.kind} {payment.note}".__contains__, _GUEST_WORDS))
         }
         self.kinds = {kind.anchor: kind for kind in self._kinds()}
 
@@ -79,13 +76,13 @@ class YearPayments:
         rows[GUESTS] = sorted(self._guests)
         for anchor, own in rows.items():
             names = [category_name(name) for name, other in self._anchors.items() if other == anchor]
-            if own:
+            if own or anchor == GUESTS:
                 yield PaymentKind(
                     anchor,
                     _("、").join(names) or _("写着招待、吃喝的"),
                     len(own),
-                    yuan(sum((self.payments[row].amount for row in own), ZERO)),
-                    tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in own)),
+                    yuan(sum((self.payments[row].amount for row in own), ZERO)) if names else "",
+                    tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in own)) or (1,),
                 )
 
     def kind_url(self, anchor: str) -> str:
@@ -102,42 +99,21 @@ class YearPayments:
         return [payment for payment in self.payments if payment.amount >= LARGE and not payment.is_reversed]
 
     def large_sentence(self) -> str:
-        """Return how many payments are large, and of how many the remark mentions a meeting."""
+        """Return how many payments are large."""
         large = self.large()
         if not large and not self._is_complete:
             return _("有没有 {size}以上的支出，账不全，还说不准。").format(size=_("1 万元"))
         if not large:
             return _("没有满 1 万元的支出。")
-        met = sum(MEETING_HELD.search(payment.note) is not None for payment in large)
-        wording = _("满 1 万元的支出有 {count} 笔，{met} 笔的备注提到了会议。没有写，不等于没有开会。")
-        if met == len(large):
-            wording = ngettext("满 1 万元的支出有 {count} 笔，备注里都提到了会议。", met)
-        sentence = wording.format(count=len(large), met=met)
-        if denied := sum(MEETING.search(payment.note) is not None for payment in large) - met:
-            other = _("另有 {count} 笔的备注像是说会没有开，或者没有通过。").format(count=denied)
-            sentence = join_sentences(sentence, other)
-        return _with_questioned(sentence, large)
+        text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large)).format(
+            size=_("1 万元"), count=len(large), amount=yuan(sum((one.amount for one in large), ZERO))
+        )
+        return reduce(join_sentences, refunds_among(large), text)
 
     def guests_sentence(self) -> str:
-        """Return what the search for words of hospitality found, and that it is no more than that."""
-        words, kind = _("、").join(HOSPITALITY_WORDS), self.kinds.get(GUESTS)
-        if kind is None and not self._is_complete:
-            return _("已公开的账里没有查到「{words}」这些字；账不全，还说不准。").format(words=words)
-        if kind is None:
-            return _("没有哪一笔支出写着「{words}」这些字。这里只查了账上的字。").format(words=words)
-        guests = [self.payments[row] for row in self._guests]
-        paid = [payment.amount for payment in guests if payment.amount > 0]
-        text = _("写着「{words}」这些字的支出有 {count} 笔，共 {total}；是不是招待，要看每一笔。").format(
-            words=words, count=len(paid), total=yuan(sum(paid, ZERO))
-        )
-        text = _with_questioned(text, guests)
-        if count := sum(payment.amount > 0 and payment.is_reversed for payment in guests):
-            text = join_sentences(
-                text, ngettext("其中 {count} 笔后来全部冲销了。", count).format(count=count)
-            )
-        if back := sum((one.amount for one in guests if one.amount < 0 and not one.is_reversed), ZERO):
-            text = join_sentences(text, _("另有冲销或退回 {amount}，没有减去。").format(amount=yuan(-back)))
-        return text
+        """Return the offer to search for words of hospitality."""
+        wording = _("是不是招待，要看每一笔；可以只看写着「{words}」的支出。")
+        return wording.format(words=_("、").join(_GUEST_WORDS))
 
     def pages(self, renderer: Renderer) -> Iterator[Page]:
         """Yield the listing, in as many pages as it takes."""
@@ -146,12 +122,8 @@ class YearPayments:
         sentence = ngettext("{span}共支出 {count} 笔，合计 {total}，不含内部转账。", total).format(
             span=span_of(self._village_data, year), count=total, total=yuan(year.expense)
         )
-        remarks = list(left_out(self._village_data, year))
-        ledgers, places = [one.resource for one in year.summaries], {one.place for one in self.payments}
-        remarks += payment_remarks(self._village_data, ledgers, places)
-        if negative := sum(payment.amount < 0 for payment in self.payments):
-            wording = ngettext("其中 {count} 笔是负数（冲销或退回），排在最后，已从合计里减去。", negative)
-            remarks.append(wording.format(count=negative))
+        passing = passing_remarks(one for one in passing_sums(year.summaries) if one[0] == SIDES[1])
+        remarks = [*left_out(self._village_data, year), *passing][:1]
         for number, url in enumerate(urls, start=1):
             rows = range((number - 1) * ROWS_PER_PAGE, min(number * ROWS_PER_PAGE, total))
             title = _("{year} 年的每一笔支出").format(year=year.year)
@@ -183,7 +155,7 @@ class YearPayments:
         lines = []
         for row in rows:
             payment, is_guests = self.payments[row], row in self._guests
-            notes = self._notes(payment, is_guests) if payment.note or payment.amount >= LARGE else ""
+            notes = self._notes(payment) if is_guests or payment.amount >= LARGE else ""
             if payment.is_reversed:
                 notes += f"<br>{escape_html(_('这一笔后来全部冲销了'))}"
             elif payment.caution:
@@ -195,13 +167,10 @@ class YearPayments:
             )
         return Markup("\n".join(lines))  # noqa: S704 (texts are escaped; addresses hold only keys and periods)
 
-    def _notes(self, payment: Payment, is_guests: bool) -> str:
-        """Return the remark of a payment that is large or names a meeting; others are one tap away."""
-        if payment.amount < LARGE and not is_guests and not MEETING.search(payment.note):
-            return ""
+    def _notes(self, payment: Payment) -> str:
         return "".join(f"<br>{escape_html(note)}" for note in self.notes_on(payment) if note)
 
     def notes_on(self, payment: Payment) -> tuple[str, str]:
-        """Return a payment's remark, or that it has none, and what its project's table says of a meeting."""
-        remark = _("备注：{note}").format(note=payment.note) if payment.note else _("没有备注")
+        """Return a payment's remark, and the meeting that decided it."""
+        remark = _("备注：{note}").format(note=payment.note) if payment.note else ""
         return remark, decision_on(self._village_data, payment)

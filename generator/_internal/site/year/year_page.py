@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
+from functools import partial
 from typing import NamedTuple
 
 from generator._internal.messages import _, ngettext, translate_term
@@ -13,12 +14,11 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import NavEntry, Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_wording import negative_remarks
+from generator._internal.site.answers.ledger_payments import largest_unsorted
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
-from generator._internal.site.answers.remarks.newer_ledger import ledger_goes_on
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
-from generator._internal.site.answers.year_answers import not_compared, passing_before
+from generator._internal.site.answers.year_answers import not_compared
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, by_period, is_classified
 from generator._internal.site.parts.links import ListLink
@@ -36,9 +36,8 @@ from generator._internal.site.year.bill_parts import (
     side_rows,
     yuan,
 )
-from generator._internal.site.year.entry_remarks import entry_remarks, moved_remarks
 from generator._internal.site.year.ledger_charts import FlowChart, flow_chart, in_yuan
-from generator._internal.site.year.ledger_words import icon_of
+from generator._internal.site.year.ledger_icons import icon_of
 from generator._internal.site.year.ledger_year import (
     LedgerYear,
     category_sums,
@@ -155,11 +154,6 @@ def year_view(
     span, remarks = span_of(village_data, year), tuple(left_out(village_data, year))
     if not year.summaries:
         return YearView(title, span, remarks, "", links)
-    ledgers = [summary.resource for summary in year.summaries]
-    remarks += entry_remarks(village_data, ledgers)
-    for is_income in (False, True):
-        remarks += negative_remarks(category_sums(village_data, year.summaries, is_income=is_income))
-    remarks += moved_remarks(village_data, ledgers[-1])
     is_over = village_data.is_past(date(year.year, 12, 31))
     source = _("{span}的「{item}」。").format(span=span, item=item_title) + (
         _transfers_note(year) if year.has_rows else _("这一年只有汇总的数，没有逐笔的账。")
@@ -167,15 +161,14 @@ def year_view(
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
     lead, last_year = _lead(village_data, year, span, item_title), _last_year(village_data, year, years)
-    # Where the lead compares, it keeps what is said of the year before.
-    before = (one for one in lead.remarks if one in last_year.findings and one != lead.uncompared)
+    lead = lead.noting(remarks)
     return YearView(
         title=title,
         span=span if is_over else _("{span}，这一年还没有过完").format(span=span),
-        remarks=remarks,
-        source=source + _("借来的、代收代付的钱，账上记了就算在里面。") + _("以万计的数是四舍五入的。"),
+        remarks=lead.remarks,
+        source=source + _("收支按账上记的类别算。") + _("以万计的数是四舍五入的。"),
         links=links,
-        answer=lead._replace(lines=(), remarks=(*remarks, *before)),
+        answer=lead._replace(lines=()),
         sides=side_rows(year.summaries[-1], year.income, year.expense),
         equation=equation_of(village_data, year.summaries),
         parts=entity_parts(year.summaries),
@@ -238,12 +231,13 @@ def _categories(village_data: VillageData, year: LedgerYear, listing: YearPaymen
     if all(table.schema.name_of("category") in table.silent_columns for table in tables):
         return
     longest = max((value for _name, value in (*earned, *spent)), default=ZERO)
+    quote = partial(largest_unsorted, village_data, [summary.resource for summary in year.summaries])
     if earned:
         finding = _("每收 100 元，有 {share} 元是{category}")
-        yield _bars(_("钱从哪里来"), finding, earned, longest, "in", lambda _category: "")
+        yield _bars(_("钱从哪里来"), finding, earned, longest, "in", lambda _category: "", quote)
     if spent:
         finding = _("每花 100 元，有 {share} 元是{category}")
-        yield _bars(_("花到哪里去"), finding, spent, longest, "out", listing.category_url)
+        yield _bars(_("花到哪里去"), finding, spent, longest, "out", listing.category_url, quote)
 
 
 def _bars(
@@ -253,11 +247,20 @@ def _bars(
     longest: Decimal,
     tone: str,
     url_of: Callable[[str], str],
+    notes_on: Callable[[str], tuple[str, ...]],
 ) -> CategoryBars:
     values = [value for _name, value in sums]
     figures = (*_in_one_unit(values[:_BARS]), *_in_one_unit(values[_BARS:]))
     rows = tuple(
-        BillRow(category_name(name), figure, share_of(value, longest), tone, icon_of(name), url=url_of(name))
+        BillRow(
+            category_name(name),
+            figure,
+            share_of(value, longest),
+            tone,
+            icon_of(name),
+            notes_on(name),
+            url_of(name),
+        )
         for (name, value), figure in zip(sums, figures, strict=True)
     )
     (name, most), total = sums[0], sum((value for _name, value in sums), ZERO)
@@ -324,7 +327,6 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
         for number, value, own_tone in ((year.year - 1, then, "nil"), (year.year, now, tone)):
             label = _("{year} 年{side}").format(year=number, side=side)
             rows.append(BillRow(label, in_unit(amount(value), YUAN), share_of(value, longest), own_tone))
-    findings += passing_before(village_data, [summary.resource for summary in both[1]])
     return LastYear(tuple(findings), tuple(rows))
 
 
@@ -333,7 +335,7 @@ def _bill_line(village_data: VillageData, year: LedgerYear | None) -> tuple[List
     if year is None or not year.summaries:
         return ()
     lead = _lead(village_data, year, span_of(village_data, year), "")
-    note = lead._replace(remarks=tuple(left_out(village_data, year))).in_short
+    note = lead.noting(left_out(village_data, year)).in_short
     return (ListLink(_bill_title(year), note, None, year.url),)
 
 
@@ -364,12 +366,7 @@ def _averages(
     is_whole = is_complete(village_data, _files(year, {_months(newest.resource.period)}))
     if last is not None and newest.accounts and is_whole:
         figures.append((_("{day}账上有").format(day=month_day(last)), in_yuan(newest).closing))
-    if (
-        debts is not None
-        and debts.value is not None
-        and debts.unit == YUAN
-        and set(debts.omissions) <= {debts.note, debts.aside, *ledger_goes_on(village_data, debts.end)}
-    ):
+    if debts is not None and debts.value is not None and debts.unit == YUAN and not debts.remarks:
         figures.append((debts.heading, debts.value))
     for label, value in figures:
         yield label, in_unit(amount(_rounded(value / households), 0), YUAN)

@@ -12,20 +12,18 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.ledger_payments import questioned_sentence
 from generator._internal.site.parts.html_tables import format_cell
-from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences, plain_amount
-from generator._internal.site.village.period.question_replies import row_anchor
+from generator._internal.site.parts.number_text import YUAN, in_unit, plain_amount
 from generator._internal.site.village.thing_finder import Entry, Thing
 from generator._internal.site.village.thing_states import (
     closing_columns,
     is_finished,
-    objection,
+    outcomes_of,
     state_of,
 )
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import BillRow, share_of
-from generator._internal.site.year.ledger_words import project_icon
+from generator._internal.site.year.ledger_icons import project_icon
 from generator._internal.site.year.ledger_year import LedgerYear
 from generator._internal.site.year.payment_pages import YearPayments
 
@@ -35,7 +33,7 @@ _LAYOUT = "project"
 class YearProjects(NamedTuple):
     """Projects with their states counted in ``finding``; ``source`` names their tables.
 
-    ``questions`` state where a project's table and the ledger differ.
+    ``questions`` name the unfinished projects that the table has dropped.
     """
 
     finding: str
@@ -47,23 +45,23 @@ class YearProjects(NamedTuple):
 def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> YearProjects | None:
     """Return the year's projects, those it paid most for first; None if there are none."""
     things = [t for t in village_data.things.by_id.values() if t.newest.resource.item.layout == _LAYOUT]
-    amounts = {payment.url: payment.amount for payment in listing.payments} if things else {}
+    amounts = {payment.place: payment.amount for payment in listing.payments} if things else {}
     found: list[tuple[Thing, Entry, Decimal]] = []
     for thing in things:
         own = [entry for entry in thing.own if entry.resource.period.end.year == year.year]
-        paid = sum((amounts.get(_address(village_data, entry), ZERO) for entry in thing.others), ZERO)
+        places = [place for one in thing.others if (place := (one.resource.path, one.index)) in amounts]
+        # Nothing says how a payment for several projects divides.
+        named = (one for place in places for one in village_data.things.by_row[place])
+        is_shared = any(one.id[0] == thing.id[0] and one is not thing for one in named)
+        paid = ZERO if is_shared else sum((amounts[place] for place in places), ZERO)
         if paid or (own and not _was_over(thing, own[-1], year.year)):
             found.append((thing, own[-1] if own else thing.newest, paid))
     if not found:
         return None
     found.sort(key=lambda project: -project[2])
     listed = {thing.id for thing, _entry, _paid in found}
-    doubtful = {one.url for one in listing.payments if one.is_questioned or one.is_reversed}
-    rows = tuple(_row(village_data, *project, doubtful) for project in found)
-    states = Counter(
-        _state(row, objection(thing.rule, entry))
-        for row, (thing, entry, _paid) in zip(rows, found, strict=True)
-    )
+    rows = tuple(_row(village_data, *project) for project in found)
+    states = Counter(row.figure or _("没有写进度") for row in rows)
     tables = dict.fromkeys(entry.resource.title for _thing, entry, _paid in found)
     return YearProjects(
         finding=_("，").join(
@@ -72,10 +70,7 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
         ),
         rows=rows,
         source=_("进度和已付，据「{tables}」。").format(tables=_("、").join(tables)),
-        questions=(
-            *_left_open(village_data, (one for one in things if one.id not in listed), year.year),
-            *_questions(year, found),
-        ),
+        questions=tuple(_left_open(village_data, (one for one in things if one.id not in listed), year.year)),
     )
 
 
@@ -103,17 +98,7 @@ def _was_over(thing: Thing, entry: Entry, year: int) -> bool:
     return any(isinstance(entry.cell(name), date) for name in closing_columns(rule))
 
 
-def _state(row: BillRow, fault: str) -> str:
-    state = row.figure or _("没有写进度")
-    return _("{state}（{outcome}）").format(state=state, outcome=fault) if fault else state
-
-
-def _address(village_data: VillageData, entry: Entry) -> str:
-    page = village_data.resource_url(entry.resource).removeprefix(village_data.url)
-    return f"{page}#{row_anchor(entry.row)}"
-
-
-def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal, doubtful: set[str]) -> BillRow:
+def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal) -> BillRow:
     rule, schema = thing.rule, entry.table.schema
     whole = entry.whole_column(rule)
     done, agreed = entry.cell(rule.done), entry.cell(whole)
@@ -122,12 +107,11 @@ def _row(village_data: VillageData, thing: Thing, entry: Entry, paid: Decimal, d
     if is_partly_paid:
         percent = (done * 100 / agreed).quantize(Decimal("0.1"), ROUND_HALF_UP)
         notes[-1] = _("{paid}，占 {percent}%").format(paid=notes[-1], percent=percent)
-    if fault := objection(rule, entry):
-        notes.append(fault)
+    if (off_books := schema.name_of("off_books")) and entry.cell(off_books):
+        notes.append(_stated(entry, off_books))
+    notes += outcomes_of(rule, entry)
     if paid:
         notes.append(_("这一年的账上付了 {amount}").format(amount=in_unit(plain_amount(paid), YUAN)))
-        if count := len(doubtful) and sum(_address(village_data, one) in doubtful for one in thing.others):
-            notes.append(questioned_sentence(count).rstrip("。."))
     return BillRow(
         entry.text("lead") or thing.title,
         format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else "",
@@ -144,23 +128,3 @@ def _stated(entry: Entry, column: str) -> str:
     factor = money_factor(unit)
     figure = in_unit(plain_amount(entry.cell(column) * (factor or 1)), YUAN if factor else unit)
     return f"{translate_term(column)} {figure}"
-
-
-def _questions(year: LedgerYear, found: list[tuple[Thing, Entry, Decimal]]) -> Iterator[str]:
-    """Yield the projects of this year that were paid for but that no ledger cites, if it cites others."""
-    if not any(paid for _thing, _entry, paid in found):
-        return
-    for thing, entry, _paid in found:
-        days = [cell for cell in map(entry.cell, thing.rule.steps) if isinstance(cell, date)]
-        is_cited = any(other.resource.item.name == year.item for other in thing.others)
-        if entry.cell(thing.rule.done) and not is_cited and days and min(days).year == year.year:
-            text = _("工程表写「{name}」{paid}；已公开的账里，没有哪一笔写着它的编号 {key}。").format(
-                name=thing.title, paid=_stated(entry, thing.rule.done), key=thing.key
-            )
-            for column in thing.rule.now[1:]:
-                if isinstance(note := entry.cell(column), str):
-                    own = _("它的{column}写着：{note}。").format(
-                        column=translate_term(column), note=note.rstrip("。")
-                    )
-                    text = join_sentences(text, own)
-            yield text

@@ -60,11 +60,12 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     text = "" if resource.item.is_private or any(map(names_somebody, view.texts)) else "\n".join(view.texts)
     lines_title, lines = _lines(resource, answer, bill)
     sentences, source = view.sentences[:1], answer.source if answer else ""
+    sentences += answer.details if answer else ()
     remarks = list(filter(None, (view.remark, *(answer.remarks if answer else ()))))
     if answer is not None and view.rounds:
         sentences = (answer.in_short, *(text for one in view.rounds if one.charts for text in one.says))
         remarks = list(filter(None, [view.remark]))
-    if answer is not None and text.rstrip("。") in answer.note:
+    if answer is not None and text.rstrip("。") in answer.with_details:
         text = ""
     balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""
     days = [(one.note, one.title) for one in week_lines(data) if one.last and not names_somebody(one.title)]
@@ -76,7 +77,6 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
         "linesTitle": lines_title,
         "lines": [{"label": label, "figure": figure} for label, figure in lines],
         "remarks": remarks,
-        "longNote": answer.long_note if answer else "",
         "source": source,
         "days": [{"when": when, "text": what} for when, what in days],
         "address": address,

@@ -14,12 +14,11 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import AnswerLine
-from generator._internal.site.answers.declared.rule_figures import RuleFigures, qualified
+from generator._internal.site.answers.declared.rule_figures import RuleFigures
 from generator._internal.site.answers.figures import Rows
-from generator._internal.site.answers.remainders import (
-    due_phrases,
-)
+from generator._internal.site.answers.remainders import due_phrases
 from generator._internal.site.answers.remarks.in_force import shared_standing
+from generator._internal.site.parts.number_text import qualified
 from generator._internal.site.village.period.question_replies import row_anchor
 
 _MOST_LINES = 12
@@ -35,8 +34,6 @@ class AnswerLines:
 
     def lines(self, rule: LinesRule) -> Iterator[AnswerLine]:
         rows = self._figures.chosen(self._resource, rule.rows)
-        if rule.figure:
-            self._figures.count(rows)
         _words, name, operation = pieces_of(rule.figure)[0] if rule.figure else ("", None, "")
         groups = [
             (own, self._figures.figure(own, rule.rows, name, operation) if name else None)
@@ -54,7 +51,7 @@ class AnswerLines:
             # A county's own copy of a schema may declare the same words.
             qualifiers = list(dict.fromkeys((*self._figures.phrases(rule.qualifiers, own), *standing)))
             if self._figures.due is not None and name == self._figures.due.amount and not rule.is_outgoing:
-                qualifiers += due_phrases(self._village, own, self._figures.due, self._resource.period.end)
+                qualifiers += due_phrases(self._village, self._figures.tables, own)
             yield AnswerLine(
                 label=qualified(label, qualifiers),
                 figure=figure.text if figure else "",

@@ -20,48 +20,30 @@ from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
+from generator._internal.site.answers.declared.single_rows import told_apart, with_their_rows
 from generator._internal.site.answers.document_names import document_span
+from generator._internal.site.answers.documents import lapse_of
 from generator._internal.site.answers.figures import Figure, Rows, change, figure_of, number
-from generator._internal.site.answers.named_persons import lists_persons
-from generator._internal.site.answers.remainders import (
-    due_columns,
-)
-from generator._internal.site.answers.remarks.caveats import (
-    About,
-    RowNote,
-    can_compare,
-    quoted_note,
-)
-from generator._internal.site.answers.remarks.group_rates import as_average, averaged_column
-from generator._internal.site.answers.remarks.notices import lapse_of
-from generator._internal.site.answers.remarks.other_records import (
-    record_name,
-)
-from generator._internal.site.answers.remarks.other_rows import (
-    told_apart,
-    with_their_rows,
-)
-from generator._internal.site.answers.remarks.repeats import (
-    repeats_a_person,
-    restate_each_other,
-)
+from generator._internal.site.answers.group_rates import as_average, averaged_column
+from generator._internal.site.answers.named_persons import lists_persons, names_somebody
+from generator._internal.site.answers.remainders import due_columns
+from generator._internal.site.answers.remarks.caveats import can_compare
+from generator._internal.site.answers.remarks.later_votes import record_name
+from generator._internal.site.answers.remarks.repeats import repeats_a_person, restate_each_other
 from generator._internal.site.answers.running_figures import is_running, table_day
-from generator._internal.site.answers.time_spans import (
-    is_part,
-    previous,
-    year_span,
-)
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.answers.time_spans import is_part, previous, year_span
+from generator._internal.site.parts.number_text import day, qualified
 from generator._internal.site.village_data import VillageData
 
 ROW = N_("条")
+_NOTE = "备注"
 
 
 class RuleFigures:
     """The figures of one rule over one record, or over all ``files`` of its period.
 
     ``key`` is the value of ``each`` whose answer is being computed. ``remarks`` collects what that answer
-    leaves out, and ``counted`` the notes of the rows that it speaks of.
+    leaves out.
     """
 
     def __init__(
@@ -77,13 +59,11 @@ class RuleFigures:
         self.due = due_columns(resource.item.schema)
         self._has_doubtful_total = has_doubtful_total(resource)
         self.key: Any = ALL
-        self.about = About()
         self.remarks: list[str] = []
-        self.counted: dict[tuple[int, int], RowNote | None] = {}
 
-    def begin(self, key: Any, about: About, remarks: list[str]) -> None:
-        """Turn to the answer for ``key``, with the remarks that are known before any figure."""
-        self.key, self.about, self.remarks, self.counted = key, about, remarks, {}
+    def begin(self, key: Any) -> None:
+        """Turn to the answer for ``key``."""
+        self.key, self.remarks = key, []
 
     def can_say(self, choice: RowChoice) -> bool:
         """Return False for a year's sum that would be a part's, or could count money twice."""
@@ -92,18 +72,13 @@ class RuleFigures:
         is_event = self.resource.item.period_kind is None
         return not (self.is_part or is_event or restate_each_other(self.rows.year(self.resource)))
 
-    def count(self, rows: Rows) -> None:
-        """Remember the rows of which something is said, for the sake of their notes."""
-        for table, index in rows.rows if any(self.rows.notes.values()) else ():
-            self.counted[id(table), index] = self.rows.notes[id(table)].get(index)
-
     def own_note(self, rows: Rows) -> str:
-        """Return the note of a single row that is not in a list of persons."""
+        """Return the remark of a single row word for word, unless it may be about a person."""
         if len(rows.rows) != 1 or self.resource.item.is_private or lists_persons(rows.schema):
             return ""
         table, index = rows.rows[0]
-        note = self.rows.notes[id(table)].get(index)
-        return quoted_note(note) if note else ""
+        text = " ".join(table.texts[_NOTE][index].split()).rstrip("。") if _NOTE in table.texts else ""
+        return _("备注：{note}").format(note=text) if text and not names_somebody(text) else ""
 
     def standing(self, choice: RowChoice) -> list[Resource]:
         """Return the year's tables in which the value of ``each`` stands; others may call it otherwise."""
@@ -113,7 +88,7 @@ class RuleFigures:
         ]
 
     def filled(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
-        parts, blanks = [], []
+        parts = []
         for words, name, operation in pieces_of(wording):
             parts.append(words)
             if name is None:
@@ -130,13 +105,7 @@ class RuleFigures:
             parts.append(as_average(figure.text) if name == self.average else figure.text)
             if figure.blank:
                 parts.append(_("（另有 {count} 行没有写）").format(count=figure.blank))
-                blanks.append((name, figure.blank))
-        for column, count in blanks:
-            self.note_blank(column, count)
         return "".join(parts)
-
-    def note_blank(self, name: str, count: int) -> None:
-        self.remarks.append(blank_remark(name, count))
 
     def figure(self, rows: Rows, choice: RowChoice, name: str, operation: str) -> Figure | None:
         resource = self.resource
@@ -205,14 +174,14 @@ class RuleFigures:
             and resource.item.period_kind
             and is_running(resource.item, self.rule)
         ):
-            last_day = max(village.once(table_day, one).day for one in self.tables)
+            last_day = max(village.once(table_day, one) for one in self.tables)
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
         if time == "end" and village.is_whole(resource):
             span = _("到 {day}").format(day=day(period.end))
         elif time == "to_date":
             # A row's figures run from its start, but a table need not list all that there ever was.
-            span = (_("截至 {span}的记录") if self.rule.each else _("{span}的表里")).format(span=span)
+            span = (_("据 {span}的记录") if self.rule.each else _("{span}的表里")).format(span=span)
         elif time != "record" and village.has_come(period.start) and not village.is_whole(resource):
             last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
             is_dated = last is not None and period.start <= last and village.has_come(last)
@@ -224,10 +193,4 @@ class RuleFigures:
 def blank_remark(name: str, count: int) -> str:
     return _("有 {count} 行没有写「{column}」，没有算在里面。").format(
         count=count, column=translate_term(name)
-    )
-
-
-def qualified(text: str, phrases: Sequence[str]) -> str:
-    return (
-        _("{text}（{qualifiers}）").format(text=text, qualifiers=_("，").join(phrases)) if phrases else text
     )

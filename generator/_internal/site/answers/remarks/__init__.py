@@ -1,1 +1,1 @@
-"""What must be said beside an answer: what it leaves out, counts twice, or what has changed since."""
+"""The one note beside an answer: that by the records' fields it is incomplete or replaced."""

@@ -53,7 +53,8 @@ def standing_remarks(
 ) -> Iterator[str]:
     """Yield remarks on the rows that the answer ``said`` counts, although they do not hold today."""
     rule = resource.item.in_force
-    if rule is None:
+    # A list of things has it behind each name.
+    if rule is None or (resource.item.things is not None and len(rows.rows) > 1):
         return
     is_own = rule.part == first.rows.part
     counted = _spoken_of(first, rows).rows if is_own else _whole(resource, rule.part, first)

@@ -99,12 +99,16 @@ def _entry_name(resource: Resource, index: int) -> str:
 
 
 def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
-    """Return a remark on each of the ``left_out_accounts``."""
-    remark = _("这一期没有{entity}的账，没有算在里面。{period}它还有 {amount}。")
-    return [
-        remark.format(entity=_named(name), period=period.title, amount=number(closing, YUAN).text)
-        for (name, period), closing in left_out_accounts(village_data, ledger).items()
-    ]
+    """Return one remark on all ``left_out_accounts``."""
+    if not (accounts := left_out_accounts(village_data, ledger)):
+        return []
+    periods = {period for _name, period in accounts}
+    remark = _("这一期没有{entity}的账，没有算在里面（{period}还有 {amount}）。").format(
+        entity=_("、").join(dict.fromkeys(_named(name) for name, _period in accounts)),
+        period=periods.pop().title if len(periods) == 1 else _("原来"),
+        amount=number(sum(accounts.values()), YUAN).text,
+    )
+    return [remark]
 
 
 def left_out_accounts(village_data: VillageData, ledger: Resource) -> dict[tuple[Series, Period], Decimal]:

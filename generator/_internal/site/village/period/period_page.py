@@ -11,6 +11,7 @@ from markupsafe import Markup
 
 from generator._internal.checks.calendar.obligations import legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
+from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
@@ -18,9 +19,14 @@ from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.documents import (
+    MEETING,
+    NOTICE,
+    changed_by,
+    changes_of,
+    later_documents,
+)
 from generator._internal.site.answers.page_answers import card_of
-from generator._internal.site.answers.remarks.later_documents import linked_documents
-from generator._internal.site.answers.remarks.notices import MEETING, NOTICE
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import page_lead
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
@@ -65,6 +71,7 @@ from generator._internal.site.village.period.unchecked_counts import unchecked_c
 from generator._internal.site.village.thing_links import things_named
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import MonthBill, month_bill
+from generator._internal.site.year.passing_money import passing_lines, passing_sums
 
 _MOST_LATER = 3
 
@@ -82,7 +89,7 @@ class Equation:
 class DocumentBlock:
     """One list of a document: a heading and its rows, or numbered articles.
 
-    ``jumps`` link to the articles of a long list: number, title, and everyday words for the subject.
+    ``jumps`` link to the articles of a long list: number, title, and an empty note.
     """
 
     title: str
@@ -121,7 +128,7 @@ class PeriodView:
     ``statement`` has the rows of ``table`` with a column per entity. ``things`` are the projects, contracts
     and funds that a document names. ``facts`` are a document's header fields as (label, value), ``chip`` is
     the status badge, and ``asking`` the panel for readers' questions. ``answer`` opens the page;
-    ``sentences`` begin with its sentence and remarks.
+    ``sentences`` begin with its sentence, details and note.
     """
 
     title: str
@@ -171,7 +178,11 @@ class PeriodView:
     @property
     def further_sentences(self) -> tuple[str, ...]:
         """Return the sentences that ``answer`` does not have."""
-        return self.sentences[1 + len(self.answer.remarks) :] if self.answer else self.sentences
+        return (
+            self.sentences[1 + len(self.answer.details + self.answer.remarks) :]
+            if self.answer
+            else self.sentences
+        )
 
     @property
     def downloads(self) -> tuple[tuple[str, str], ...]:
@@ -233,7 +244,7 @@ def period_view(
         facts=_header_fields(resource) if has_public_table and resource.item.is_document else (),
         texts=_texts(resource) if has_public_table else (),
         rounds=rounds_of(resource, village_data.config.law) if has_public_table else (),
-        blocks=tuple(_blocks(village_data, resource)) if has_public_table else (),
+        blocks=tuple(_blocks(resource)) if has_public_table else (),
         table=table_html(village_data, resource, table, keys) if table is not None and is_rows else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,
         sign_off=sign_off_lines(obligation),
@@ -256,7 +267,7 @@ def period_view(
         asking=period_asking(village_data, resource, title, keys),
         corrected=period_corrections(village_data, resource.path),
         groups=list_groups(table, keys) if table is not None and is_rows else None,
-        things=things_named(village_data, resource),
+        things=(*_change_links(village_data, resource), *things_named(village_data, resource)),
         later_notices=_later_links(village_data, resource, NOTICE),
         later_meetings=_later_links(village_data, resource, MEETING),
         unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
@@ -268,9 +279,18 @@ def period_view(
     )
 
 
+def _change_links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
+    """Yield links to the documents that change a record, and to the records that it changes."""
+    for records, note in ((changes_of, _("变更后的")), (changed_by, _("变更前的"))):
+        for one in records(village_data, resource):
+            yield ListLink(
+                resource_title(one), f"{note} · {one.period.title}", None, village_data.resource_url(one)
+            )
+
+
 def _later_links(village_data: VillageData, resource: Resource, item: str) -> tuple[ListLink, ...]:
     """Return links to the first later documents of an item, and to its page for the rest."""
-    later = [one for one in linked_documents(village_data, resource) if one.item.name == item]
+    later = [one for one in later_documents(village_data, resource) if one.item.name == item]
     links = [
         ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
         for one in later[:_MOST_LATER]
@@ -311,12 +331,15 @@ def _lead(village_data: VillageData, resource: Resource) -> Answer | None:
     answer = page_lead(village_data, resource)
     if answer is not None and resource.item.layout == "election":
         return answer._replace(lines=(), lines_title="")
+    if answer is not None and _remark(village_data, resource):
+        # The item's question asks what holds now.
+        return answer._replace(asked=(_("以前的版本"),))
     return answer
 
 
 def _sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
     answer = page_lead(village_data, resource)
-    sentences = (answer.sentence, *answer.remarks) if answer is not None else ()
+    sentences = (answer.sentence, *answer.details, *answer.remarks) if answer is not None else ()
     return (*sentences, *closed_sentences(village_data, resource)[1:])
 
 
@@ -379,6 +402,11 @@ def _equations(
             (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(entity_totals.income)),
             (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(entity_totals.expense)),
         ]
+        lines, factor = (
+            passing_lines(passing_sums([summary], entity_totals.entity)),
+            money_factor(summary.unit),
+        )
+        rows += ((label, amount(value / (factor or 1))) for label, value in lines)
         if entity_totals.moved:
             rows.append((_("＋ 内部转账净额"), amount(entity_totals.moved)))
         yield Equation(
@@ -391,7 +419,7 @@ def _header_fields(resource: Resource) -> tuple[tuple[str, str], ...]:
     pairs = []
     for field in resource.item.schema.fields:
         value: Any = record.get(field.name)
-        if value is None or field.role in ("text", "lead"):
+        if value is None or field.role in ("text", "lead", "changes"):
             continue
         pairs.append((heading(field), day(value) if field.type == "date" else format_cell(field, value)))
     return tuple(pairs)
@@ -404,18 +432,20 @@ def _texts(resource: Resource) -> tuple[str, ...]:
     return paragraphs(resource.table.column(name)[0] or "")
 
 
-def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
+def _blocks(resource: Resource) -> Iterator[DocumentBlock]:
     for name, table in resource.parts.items():
         title = translate_term(table.schema.title or name)
         if not len(table):
             continue
         if is_rule_book(table):
             articles = articles_of(table)
-            yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles, village_data.config))
+            yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles))
         elif table.schema.name_of("stage") is not None:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))
         else:
-            is_sparse = resource.item.has_check(Ballots) or unchecked_counts(resource)
+            is_sparse = (
+                table.schema.is_optional or resource.item.has_check(Ballots) or unchecked_counts(resource)
+            )
             hidden = unfilled_columns(table) if is_sparse else ()
             yield DocumentBlock(
                 title, rows_html(table, layout_of(table.schema, hidden, folded=len(table) > MAX_UNFOLDED))

@@ -14,12 +14,14 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
+from generator._internal.site.answers.documents import meeting_title, meetings_named
 from generator._internal.site.parts.html_tables import (
     TableLayout,
     format_column,
     rows_html,
 )
 from generator._internal.site.parts.number_text import amount
+from generator._internal.site.renderer import relative_link_function
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.period.receipt_list import (
     drawn_receipts,
@@ -54,9 +56,31 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
     )
     layout = layout_of(table.schema, hidden, folded=len(table) > max_unfolded)
     linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
-    html_columns = {**linked, **drawn_receipts(village_data, resource, table)}
+    html_columns = {
+        **linked,
+        **_meeting_links(village_data, resource, table),
+        **drawn_receipts(village_data, resource, table),
+    }
     drawn = {**html_columns, **named_openings(table, html_columns)}
     return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
+
+
+def _meeting_links(village_data: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:
+    """Return the column that names each row's meeting as HTML, with links to the minutes."""
+    column = table.schema.name_of("meeting") or ""
+    if not any(cells := table.texts.get(column, ())):
+        return {}
+    link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
+    html = {
+        cell: Markup(" ").join(
+            Markup('<a href="{}">{}</a>').format(
+                link(village_data.resource_url(one)), meeting_title(village_data, one)
+            )
+            for one in meetings_named(village_data, cell, resource.period.end)
+        )
+        for cell in set(cells)
+    }
+    return {column: [str(html[cell] or escape(cell)) for cell in cells]}
 
 
 def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[str, Sequence[str]]:

@@ -36,7 +36,10 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
     masked = _(
         "为保护个人信息，这一份有的字已遮住（写作「某某」或「不公开」），下载的文件也一样；数目没有动。"
     )
-    notes = tuple(note_of(resource, finding) for finding in public_warnings(resource))
+    # This one rests on an entry's wording. It stays among the warnings, since the log has their digest.
+    notes = tuple(
+        _note_of(resource, one) for one in public_warnings(resource) if one.code != "reversal-untold"
+    )
     return (masked, *notes) if resource.is_masked else notes
 
 
@@ -50,7 +53,7 @@ def unchecked_of(resource: Resource) -> str:
     return "".join(said)
 
 
-def note_of(resource: Resource, finding: Finding) -> str:
+def _note_of(resource: Resource, finding: Finding) -> str:
     """Return one warning with its row."""
     return _("{where}{message}。").format(where=_where(resource, finding), message=finding.translated()[0])
 

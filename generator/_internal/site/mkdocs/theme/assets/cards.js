@@ -45,6 +45,8 @@ self.cunwuCards = function (words, say, make) {
       found.figure.slice(1).filter(Boolean).forEach(function (part) { exact.append(make("span", "", null, part), " "); });
     }
     make("p", "", found.figure ? body : hero, found.sentence).dataset.sentence = "";
+    var further = (found.details || []).length && make("ul", "further", body);
+    if (further) found.details.forEach(function (text) { make("li", "", further, text); });
     if (found.source) make("span", "", icon("paper", make("p", "src", body)), found.source);
     var buttons = make("p", "btns", body), listen = icon("listen", make("button", "btn on", buttons));
     listen.type = "button";
@@ -53,10 +55,7 @@ self.cunwuCards = function (words, say, make) {
     make("a", "btn", buttons, words.table).href = "../" + found.url;
     if (found.title) make("h3", "", body, found.title);
     if (found.lines) linesOf(found.lines, found.out, body);
-    (found.remarks || []).forEach(function (remark, n) {
-      var note = make("p", "note", body, remark);
-      if (n + 1 === found.long) note.dataset.long = "";
-    });
+    (found.remarks || []).forEach(function (remark) { make("p", "note", body, remark); });
     // Links, and no part of what is passed on.
     if (found.later) linesOf(found.later, false, body).querySelectorAll("li").forEach(function (item) { delete item.dataset.line; });
     return card;

@@ -1,6 +1,5 @@
 // Draws a page's points as the picture for a WeChat group: 750 × 1334, no type under 28 px. The desk uses it too.
 // No sentence, remark, label or day is ever cut, for its end may take back its beginning: the picture grows instead.
-// Long notes of single rows are only pointed to.
 (function () {
   "use strict";
   var WIDTH = 750, HEIGHT = 1334, EDGE = 40, ROOM = WIDTH - 2 * EDGE, LEAST = 28, FOOT = 220;
@@ -177,7 +176,7 @@
 
   function remarks(points) {
     var words = stack((points.remarks || []).map(function (text) {
-      return paragraph(text === points.longNote ? _("有的行另有备注，请看原表。") : text, 30, false, DUE, Infinity, ROOM - 40, EDGE + 24);
+      return paragraph(text, 30, false, DUE, Infinity, ROOM - 40, EDGE + 24);
     }));
     return words.height && block(words.height + 20, function (y) {
       fill("#fdf5e0", EDGE, y, ROOM, words.height + 20);

@@ -54,7 +54,7 @@
 
   function daysIn(page) {
     return all("[data-when]", page).filter(function (line) { return line.dataset.last >= cunwuToday(); }).map(function (line) {
-      return { when: line.dataset.when, text: wordsIn(line, ".t b") + wordsIn(line, "small span"), hasNames: line.hasAttribute("data-names") };
+      return { when: line.dataset.when, text: wordsIn(line, ".t b"), hasNames: line.hasAttribute("data-names") };
     });
   }
 
@@ -82,7 +82,7 @@
   // A record's own text, unless the answer has quoted it whole.
   function unquoted(selector) {
     var texts = all(selector, article).map(words);
-    return all("[data-sentence], [data-answer] .note", article).map(words).join(" ").indexOf(texts.join(" ").replace(/。$/, "")) < 0 ? texts : [];
+    return all("[data-sentence], .further li", article).map(words).join(" ").indexOf(texts.join(" ").replace(/。$/, "")) < 0 ? texts : [];
   }
 
   function pointsOf(card) {
@@ -101,10 +101,9 @@
     if (card) {
       var big = card.querySelector(".big"), below = all(".big + .sub > span", card).map(words), own = linesOf(card, true);
       var sides = all(".fat .head", card), source = card.querySelector(".src a, .btns a");
-      points.sentences = all("[data-sentence]", card).concat(all("[data-result]", article)).map(words);
+      points.sentences = all("[data-sentence], .further li", card).concat(all("[data-result]", article)).map(words);
       points.told = points.sentences.concat(balanceOf(card));
       points.remarks = once(points.remarks.concat(all(".note", card).map(words)));
-      points.longNote = wordsIn(card, "[data-long]");
       points.source = wordsIn(card, ".src");
       points.linesTitle = own.title;
       points.lines = own.lines;
@@ -159,7 +158,7 @@
   function heardOf(card) {
     var own = linesOf(card, false), rest = own.lines.length - HEARD_LINES;
     return [].concat(
-      all("[data-sentence]", card).map(words), balanceOf(card), own.title, own.lines.slice(0, HEARD_LINES).map(function (line) { return line.label + _("，") + line.figure; }),
+      all("[data-sentence], .further li", card).map(words), balanceOf(card), own.title, own.lines.slice(0, HEARD_LINES).map(function (line) { return line.label + _("，") + line.figure; }),
       rest > 0 && _("还有 {count} 项", { count: rest }), all(".note", card).map(words)
     );
   }

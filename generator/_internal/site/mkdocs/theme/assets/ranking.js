@@ -352,7 +352,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     if (!time) return !answer.timed; // a quarter is told only to whoever asks for it
     var year = time.months === 12 && Number(time.start.slice(0, 4)), isNamed = Boolean(wording.time) && wording.time.start === time.start && wording.time.end === time.end;
     // Last year's dividend that is paid this year is 今年分红, and 去年分红 may mean the one before it.
-    var isPaidLater = answer.standard && answer.year && new RegExp(answer.year + 1 + " ?年 ?\\d+ ?月 ?\\d+ ?日").test(answer.sentence);
+    var isPaidLater = answer.standard && answer.year && new RegExp(answer.year + 1 + " ?年 ?\\d+ ?月 ?\\d+ ?日").test(answer.sentence + (answer.details || ""));
     if (isPaidLater && question.isRelative) return year === answer.year + 1;
     if (year && answer.year) return answer.year === year;
     if (!answer.flow && !isNamed) return false;
@@ -470,11 +470,10 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return isOtherKind || isPartOfYear || isSaid("新加") || isSaid("支出") && !answer.out ? Object.assign({}, answer, { figure: null }) : answer;
   }
 
-  // Whoever asks 比去年 reads in the sentence, not in the last remark, why nothing is compared.
+  // Only whoever asks 比去年 reads why nothing is compared.
   function withComparison(card) {
     if (!card.uncompared) return card;
-    var remarks = card.remarks.filter(function (remark) { return remark !== card.uncompared; });
-    return Object.assign({}, card, { figure: null, sentence: card.sentence + (/。$/.test(card.sentence) ? "" : " ") + card.uncompared, remarks: remarks });
+    return Object.assign({}, card, { figure: null, details: [card.uncompared] });
   }
 
   // `cards` were asked for: every character is explained by one way of asking, and that has no word more.

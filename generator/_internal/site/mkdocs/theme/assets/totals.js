@@ -63,7 +63,7 @@ self.cunwuTotals = function (tables, say) {
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
           var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), isRefunded: own[3].indexOf(n) >= 0, isLoose: (own[7] || []).indexOf(n) >= 0, kind: own[4][n], named: own[5][n], cited: citedLabel((own[6] || {})[n]) });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), cited: citedLabel(own[3][n]) });
         });
       });
     });
@@ -72,7 +72,7 @@ self.cunwuTotals = function (tables, say) {
 
   function wholeYear(year, pageAt) {
     if (!year.entries || !year.entries.length) year.entries = entriesOf(year.books, pageAt);
-    return { year: year, short: year.books.short, entries: year.entries, title: year.span || year.figure[2], remarks: year.books.gaps.concat(year.books.remarks) };
+    return { year: year, entries: year.entries, title: year.span || year.figure[2], remarks: year.remarks || [] };
   }
 
   // The newest year, the year asked for, or months that are over and all published.
@@ -82,7 +82,6 @@ self.cunwuTotals = function (tables, say) {
     var whole = wholeYear(year, pageAt), entries = whole.entries, starts = new Set(), months = 0;
     if (!entries.length) return;
     words = year.books.words;
-    Object.assign(whole, { time: time, all: years.map(function (one) { return wholeYear(one, pageAt); }) });
     if (!time || time.months === 12) return whole;
     function isWithin(period) { return period.start >= time.start && period.end <= time.end; }
     year.books.pages.forEach(function (own) {
@@ -93,7 +92,7 @@ self.cunwuTotals = function (tables, say) {
     });
     if (months !== time.months) return;
     var title = say(months > 1 ? words.months : words.month, { year: year.year, first: +time.start.slice(5, 7), last: +time.end.slice(5, 7) });
-    return Object.assign(whole, { entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: year.books.remarks, short: "" });
+    return Object.assign(whole, { entries: entries.filter(function (entry) { return isWithin(entry.period); }), title: title, remarks: year.books.remarks });
   }
 
   // 一组 does not stand in 十一组, nor 3 号 in 13 号, nor 书记 in 副书记.
@@ -134,14 +133,6 @@ self.cunwuTotals = function (tables, say) {
     return found;
   }
 
-  // The words for other things that share a character with a piece: 路灯 with 修路 in 维修路灯, but not 来水 with 水费 in 自来水费.
-  function crossing(label, pieces, subject) {
-    return pieces.reduce(function (pairs, piece) {
-      var at = label.indexOf(piece), end = at + piece.length;
-      return pairs.concat([[label.substring(at - 1, at + 1), label.substring(at - 2, at + 1)], [label.slice(end - 1, end + 1), label.slice(end - 1, end + 2)]]);
-    }, []).filter(function (pair) { return subject.isOther(pair[0], pair[1]); }).map(function (pair) { return pair[0]; });
-  }
-
   function yuan(entries) {
     var fen = entries.reduce(function (sum, entry) { return sum + entry.fen; }, 0);
     return say(words.yuan, { amount: (fen / 100).toLocaleString("en").replace(/\.\d$/, "$&0") });
@@ -161,56 +152,23 @@ self.cunwuTotals = function (tables, say) {
     var entries = on(span.entries, 1 - subject.side), pieces = piecesOf(subject.text, entries), others = having(entries, pieces);
     var facts = { span: span.title, words: quote(pieces), side: sideName(subject.side), other: sideName(1 - subject.side), count: others.length };
     return !others.length ? [] : [{
-      asked: [say(words.totalAsked, facts)], sentence: [say(words.none, facts), span.short].join(" ").trim(),
-      source: span.year.source, url: others[0].url.split("/")[0] + "/", remarks: [say(words.onlyOtherSide, facts)].concat(span.remarks)
+      asked: [say(words.totalAsked, facts)], sentence: say(words.none, facts),
+      source: span.year.source, url: others[0].url.split("/")[0] + "/", details: [say(words.onlyOtherSide, facts)], remarks: span.remarks
     }];
   }
 
   function answerOf(pieces, subject, span) {
     var all = having(span.entries, pieces), side = subject.side !== null ? subject.side : Number(2 * on(all, SPENDING).length >= all.length), own = on(all, side);
-    function facts(entries, of) { return { span: (of || span).title, words: quote(pieces), side: sideName(entries[0].side), count: entries.length, amount: yuan(entries) }; }
-    function remark(wording, entries) { return entries.length ? [say(wording, facts(entries))] : []; }
-    // A question without a year may mean them all, and 付 12 月电费 may be booked in January.
-    var time = span.time || span.year, untold = span.year.books.others, years = [], elsewhere = [];
-    span.all.forEach(function (other) {
-      var found = on(having(other.entries, pieces), side).filter(function (entry) { return own.indexOf(entry) < 0; });
-      if (!found.length) return;
-      elsewhere = elsewhere.concat(found.filter(function (entry) { return entry.named && entry.named[0] <= time.end && entry.named[1] >= time.start; }));
-      years.push(say(words.otherYear, facts(found, other)));
-      untold = untold.filter(function (year) { return year !== other.year.year; });
-    });
-    function namesOther(entry) { return entry.named && (entry.named[0] < time.start || entry.named[1] > time.end); }
-    var negative = own.filter(function (entry) { return entry.fen < 0; });
-    // 茶园和鱼塘承包费 is not all for the pond.
-    function isMixed(entry) { return /、|[^参涉付][及和与][^时平]/.test(entry.label); }
-    function isWorded(entry) { return pieces.every(function (piece) { return standsIn(entry.label, piece); }); }
-    function isNear(entry) { return own.indexOf(entry) < 0 && subject.near.some(function (near) { return having([entry], near).length; }); }
-    function sumsBy(key) {
-      return Array.from(new Set(own.map(function (entry) { return entry[key]; }))).filter(Boolean).map(function (name) {
-        return name + " " + yuan(own.filter(function (entry) { return entry[key] === name; }));
-      });
-    }
-    var crossed = own.filter(function (entry) { return isWorded(entry) && crossing(entry.label, pieces, subject).length; });
-    var others = new Set(crossed.map(function (entry) { return say(words.quoted, { word: crossing(entry.label, pieces, subject)[0] }); }));
-    var entities = sumsBy("entity"), passing = sumsBy("kind"), rest = own.slice(MOST_LINES);
+    function facts(entries) { return { span: span.title, words: quote(pieces), side: sideName(entries[0].side), count: entries.length, amount: yuan(entries) }; }
+    var rest = own.slice(MOST_LINES);
     var lines = own.slice(0, MOST_LINES).map(function (entry) { return [entry.label, yuan([entry]), entry.day + " " + entry.entity, entry.url]; });
     if (rest.length) lines.push([say(words.rest, facts(rest)), yuan(rest)]);
     return {
-      asked: [say(words.totalAsked, facts(own))], sentence: [say(words.total, facts(own)), span.short, subject.verb === "赚" ? words.gross : ""].join(" ").trim(), span: say(words.totalShort, facts(own)),
+      asked: [say(words.totalAsked, facts(own))], sentence: say(words.total, facts(own)), details: subject.verb === "赚" ? [words.gross] : [], span: say(words.totalShort, facts(own)),
       source: span.year.source, url: own[0].period === own[own.length - 1].period ? own[0].url : own[0].url.split("/")[0] + "/", lines: lines, out: side, "private": 1,
       // 卫生费交多少 may ask what a household pays, and not what all paid together.
       fee: (subject.verb === "交" || !subject.verb && side === INCOME) && subject.text,
-      remarks: [].concat(
-        crossed.length ? say(words.crossed, Object.assign(facts(crossed), { words: Array.from(others).join(words.and) })) : [],
-        remark(words.near, on(span.entries, side).filter(isNear)),
-        passing.length ? say(side ? words.passingOut : words.passingIn, { parts: passing.join(words.and) }) : [],
-        span.time ? [words.byBooking].concat(remark(words.bookedElsewhere, elsewhere)) : years.concat(untold.length ? say(words.otherYears, { years: untold.join(words.and) }) : []),
-        remark(words.namesOther, own.filter(namesOther)), remark(words.otherSide, on(all, 1 - side)), remark(words.mixed, own.filter(isMixed)), remark(words.negative, negative.filter(isWorded)),
-        remark(words.cited, negative.filter(function (entry) { return !isWorded(entry); })),
-        remark(negative.length ? words.refundedToo : words.refunded, own.filter(function (entry) { return entry.isRefunded; })),
-        remark(words.loose, own.filter(function (entry) { return entry.isLoose; })),
-        entities.length > 1 ? say(words.shares, { total: yuan(own), parts: entities.join(words.comma) }) : [], span.remarks
-      )
+      remarks: span.remarks
     };
   }
 
@@ -228,16 +186,6 @@ self.cunwuTotals = function (tables, say) {
     if (!span) return reply;
     var entries = on(span.entries, subject.side), pieces = piecesOf(subject.text, entries), told = new Set(having(entries, pieces)), terms = termsOf(subject.text);
     subject.near = terms.length ? nearPieces(terms, entries) : [];
-    function conceptOf(word) {
-      var concept = word.length > 1 && (termsOf(word)[0] || {}).concept;
-      return concept && concept.words.indexOf(word) >= 0 && concept;
-    }
-    subject.isOther = function (word, longer) {
-      var concept = conceptOf(word);
-      return concept && !concept.isGeneral && (conceptOf(longer) || concept) === concept && !terms.some(function (term) {
-        return term.concept === concept || term.concept && term.concept.related.indexOf(word) >= 0;
-      });
-    };
     var newest = spanOf(null, years, pageAt) || span;
     var isPart = isWider(subject.text, terms, entries.concat(on(newest.entries, subject.side)));
     if (told.size) (isPart ? reply.offers : reply.cards).push(answerOf(pieces, subject, span));

@@ -1,0 +1,64 @@
+"""Borrowed and passed-on money stands apart from what was earned and spent, and refunds go by fields."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.site.portal.township_page import book_lines, newest_books
+from generator._internal.site.village.poster_page import poster_view
+from tests.support.pages.answers import answers, text_of
+from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.stated import entries
+
+ROWS = ("租金,租赁收入,3000,", "信用社,借入款,50000,", "医保,代收代付,,20000", "纸,办公费,,200")
+NOTE = "收入不含借入款 50,000 元；支出不含代收代付 20,000 元。"
+
+
+def test_month_and_year_set_a_loan_apart_and_still_add_up(county: SmallCounty):
+    entries(county, *ROWS)
+    site = county.site()
+
+    for url in ("finance/2026-01/", "year/"):
+        text = text_of(site, url)
+        assert "收入3,000元，支出200元。" in text and NOTE.replace(" ", "") in text
+        assert (
+            "100,000.00元＋收的比花的多2,800.00元＋借入款（不算收入）50,000.00元"
+            "－代收代付（不算支出）20,000.00元＝2026年1月31日账上有132,800.00元"
+        ) in text
+    assert "共支出1笔，合计200.00元" in text_of(site, "year/2026/payments/")
+
+
+def test_poster_and_township_page_set_it_apart_too(county: SmallCounty):
+    entries(county, *ROWS)
+    book = county.book()
+    (equation,) = poster_view(book, book.items["finance"][0]).page.equations
+
+    assert " ".join(row[1] for row in equation.rows) == "100,000.00 3,000.00 200.00 50,000.00 20,000.00"
+    assert list(book_lines(newest_books(book)))[-2:] == ["2026年1月收入 3,000 元，支出 200 元", NOTE]
+
+
+def test_the_balance_names_what_is_invested(county: SmallCounty):
+    entries(county, "存定期,存款投资,,30000", "到期,存款投资,10000,")
+
+    assert "另有 20,000 元转到了别的账户或用于投资" in answers(county, "finance")["balance"].in_short
+
+
+def test_the_largest_unsorted_entry_is_quoted_and_counted(county: SmallCounty):
+    entries(county, "收信用社贷款,其他收入,9000,", "卖废品,其他收入,40,")
+
+    assert "其他收入9,040元最大一笔是「收信用社贷款」9,000元。" in text_of(county.site(), "year/")
+
+
+@pytest.mark.parametrize(
+    ("undo", "labels", "details"),
+    [
+        ("-20000,凭证 记-001", ["修路"], ()),
+        ("-500,凭证 记-001", ["修桥（后来退回或冲销 500 元）", "修路"], ("其中后来退回或冲销 500 元。",)),
+        ("-20000", ["修桥", "修路"], ("其中后来退回或冲销 20,000 元。",)),
+    ],
+)
+def test_of_two_like_payments_only_a_voucher_says_which_was_taken_back(county, undo, labels, details):
+    entries(county, "修桥,工程建设,,20000", "修路,工程建设,,20000", f"冲修桥,工程建设,,{undo}")
+    large = answers(county, "finance")["large"]
+
+    assert ([line.label for line in large.lines], large.details) == (labels, details)
