@@ -1,6 +1,6 @@
 """Released constants that are members of enums today."""
 
-from generator._internal.commands.auditor.reproduce import MismatchKind
+from generator._internal.builder.reproduce_site import MismatchKind
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.publication_log import LogKind

@@ -12,11 +12,12 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.common_options import effective_date
-from generator._internal.commands.server.deploy_county import DeployJob, deploy_county
+from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.server.deploy import JobVerbs
 from generator._internal.git.remote.push_outcome import STATUS, Outcome, lacks_backup, read_outcome
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
+from generator._internal.server.deploy_county import DeployJob, deploy_county
 from generator._internal.system.file_lock import file_lock
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
@@ -25,7 +26,8 @@ from tests.support.publish.machines import small_disk
 from tests.support.publish.shown_county import AUGUST
 
 MONTH, OLD, NEW = "qingshi/finance/2026-08/index.html", "维修水渠", "维修东渠"
-STEPS = "generator._internal.commands.server.deploy_county"
+STEPS = "generator._internal.server.deploy_county"
+VERBS = "generator._internal.commands.server.deploy"
 RELEASE = "generator._internal.publish.releases.publish_site"
 
 
@@ -33,7 +35,8 @@ class Deployed(HookedServer):
     """A clone that publishes by itself, and pushes its log to a repository without hooks."""
 
     def deploy(self, **options) -> tuple[Outcome, int]:
-        return astuple(deploy_county(DeployJob(self.root, self.www, effective_date(None, None), **options)))
+        job = DeployJob(self.root, self.www, effective_date(None, None), **options)
+        return astuple(deploy_county(job, JobVerbs(job), TERMINAL))
 
     def correct(self, words: str = NEW) -> None:
         self.edit(AUGUST, OLD, words)
@@ -122,7 +125,7 @@ def test_a_village_that_keeps_its_former_pages_fails_only_the_night(county, caps
 @pytest.mark.parametrize(
     ("place", "error", "expected"),
     [
-        (f"{STEPS}.build_and_report", KeyError(), (Outcome.NOT_PUBLISHED, 70)),
+        (f"{VERBS}.build_and_report", KeyError(), (Outcome.NOT_PUBLISHED, 70)),
         (f"{RELEASE}.prune_releases", KeyError(), (Outcome.UNVERIFIED, 70)),
         (f"{RELEASE}.prune_releases", OSError(errno.ENOSPC, ""), (Outcome.UNVERIFIED, 1)),
     ],
@@ -255,8 +258,8 @@ with unittest.mock.patch({place!r}, lambda *given, **named: os.kill(os.getpid(),
 _BEFORE = (
     f"{RELEASE}.activate",
     f"{STEPS}.fetch_lists",
-    f"{STEPS}._passes",
-    f"{STEPS}.build_and_report",
+    f"{VERBS}._passes",
+    f"{VERBS}.build_and_report",
     f"{RELEASE}.fill_release",
 )
 _AFTER = (f"{RELEASE}.prune_releases", f"{STEPS}.commit_lines", f"{STEPS}.push_lines")

@@ -459,7 +459,7 @@ def test_a_switch_during_a_verification_does_not_mix_two_sites(copy: Path, monke
         link.symlink_to(Path("releases") / older.name)
         yield from verify_site(read, names, look)
 
-    monkeypatch.setattr("generator._internal.commands.auditor.verify.verify_site", verify_while_switched)
+    monkeypatch.setattr("generator._internal.publish.verify.verify_county.verify_site", verify_while_switched)
 
     assert verified(copy) == (0, [])
     assert link.resolve() == older

@@ -10,7 +10,7 @@ from typing import ClassVar
 
 import pytest
 
-from generator._internal.commands.auditor.reproduce import MismatchKind, compare_sites
+from generator._internal.builder.reproduce_site import MismatchKind, compare_sites
 from generator._internal.commands.county.comment import MergeRequest, put_comment
 from generator._internal.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
 from generator._internal.publish.private_pages import is_list_file

@@ -14,7 +14,7 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from generator._internal.commands.server.deploy_county import NOT_SCANNED
+from generator._internal.commands.server.deploy import NOT_SCANNED
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files
 from generator._internal.scaffold.template_files import HOSTS
 from generator.cli import VERBS, verbs

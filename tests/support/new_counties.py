@@ -9,8 +9,7 @@ import tempfile
 from functools import cache
 from pathlib import Path
 
-from generator._internal.commands.auditor.git_diff_driver import driver_commands
-from generator._internal.git.hooks.install_diff_driver import install_driver
+from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
 from tests.support.cli import cunwu
 from tests.support.git.repositories import left_alone
 

@@ -6,8 +6,9 @@ import os
 import sys
 from collections.abc import Iterable
 from datetime import UTC, date, datetime
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -15,11 +16,10 @@ from generator._internal.config.settings import Settings
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.system.atomic_write import replacing, write_all
-
-if TYPE_CHECKING:
-    from generator._internal.config.settings import Settings
+from generator._internal.system.console import Console
 
 _MANY_PICTURES = 50
+TERMINAL = Console(click.echo, partial(click.echo, err=True))
 
 root_option = click.option(
     "--root",

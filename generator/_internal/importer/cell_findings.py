@@ -37,10 +37,11 @@ TO_CORRECT = N_("要改的地方")
 
 
 class SkippedKind(StrEnum):
-    """The rows that frame a table."""
+    """What frames a table."""
 
     TITLE = "title"
     HEADING = "heading"
+    SCHEME = "scheme"  # a column that says which list this is
 
 
 @dataclass(frozen=True, slots=True)

@@ -44,7 +44,7 @@ class _Redirects(urllib.request.HTTPRedirectHandler):
         newurl: str,
     ) -> urllib.request.Request | None:
         """Return the next request; None turns the redirect into an HTTPError."""
-        if not self._follows or not _is_web(newurl):
+        if not self._follows or not is_web_address(newurl):
             return None
         return super().redirect_request(req, fp, code, msg, headers, newurl)
 
@@ -64,7 +64,7 @@ def http_request(
     Raises OSError (urllib.error.HTTPError for a refusal), also for an answer of more than ``largest`` bytes,
     and ValueError for an address that is not on the web.
     """
-    if not _is_web(address):
+    if not is_web_address(address):
         raise ValueError(address)
     opener = urllib.request.build_opener(_Redirects(follows=follows))
     request = urllib.request.Request(  # noqa: S310 (nothing but the web, see above)
@@ -80,5 +80,5 @@ def http_request(
         return HttpResponse(body, response.headers["Content-Encoding"] or "")
 
 
-def _is_web(address: str) -> bool:
+def is_web_address(address: str) -> bool:
     return urllib.parse.urlsplit(address).scheme in ("http", "https")

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.auditor.git_diff_driver import driver_commands, print_rows, print_table_diff
+from generator._internal.commands.auditor.git_diff_driver import print_rows, print_table_diff
 from generator._internal.commands.common_options import (
     effective_date,
     output_option,
@@ -42,7 +42,7 @@ from generator._internal.diff.snapshots import (
 )
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.git_log import has_commits, is_shallow
-from generator._internal.git.hooks.install_diff_driver import install_driver, remove_driver
+from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver, remove_driver
 from generator._internal.git.queries import resolve_commit
 from generator._internal.history.corrections.corrections_report import (
     corrections_csv,

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import difflib
-import shlex
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -22,13 +20,6 @@ from generator._internal.records.find_files import walk_county
 from generator._internal.records.record_path import parse_record_path
 
 _DEV_NULL = Path("/dev/null")
-
-
-def driver_commands(root: Path) -> tuple[str, str]:
-    """Return the shell commands of the diff driver and of the textconv filter."""
-    # -P stops Python from importing a folder called generator from the repository.
-    program = f"{shlex.quote(sys.executable)} -P -m generator.cli diff"
-    return f"{program} --root {shlex.quote(str(root))} --driver --", f"{program} --textconv --"
 
 
 def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:

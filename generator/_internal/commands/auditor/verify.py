@@ -8,67 +8,20 @@ leaked personal data.
 from __future__ import annotations
 
 import json
-import urllib.parse
-from collections.abc import Callable, Iterator
-from datetime import date
 from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import day_of_lists, effective_date, root_option
-from generator._internal.commands.server.release_notice import kept_notes
-from generator._internal.config.county_config import load_config
-from generator._internal.config.settings import lists_folder, load_settings
-from generator._internal.config.translations import language_of_page
-from generator._internal.git.file_hashes import CommittedVersions
-from generator._internal.git.git_log import is_shallow
-from generator._internal.git.purge.purge_record import ALLOWED
-from generator._internal.git.run_git import has_git
+from generator._internal.commands.common_options import effective_date, root_option
 from generator._internal.messages import N_, _
-from generator._internal.model.finding import Finding
-from generator._internal.model.log_signatures import NAME as SIGNATURES
-from generator._internal.model.long_log_lines import read_long_line
-from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import LogEntry, LogKind, read_log
-from generator._internal.publish.releases.release_folders import walk_files
-from generator._internal.publish.verify.verify_commitments import (
-    commitment_paths,
-    replaced_commitments,
-    verify_commitments,
+from generator._internal.publish.http_client import is_web_address
+from generator._internal.publish.verify.verify_county import (
+    Verification,
+    VerifyOptions,
+    verify_county,
 )
-from generator._internal.publish.verify.verify_folder import (
-    ExpiryWatcher,
-    FolderVerifier,
-    ListReport,
-    reader_of,
-    verify_cache_of,
-    verify_private_lists,
-)
-from generator._internal.publish.verify.verify_signatures import (
-    predates_signing,
-    report_purges,
-    unsigned_newest,
-    verify_purges,
-    verify_signatures,
-    verify_timestamps,
-)
-from generator._internal.publish.verify.verify_site import (
-    closed_afterwards,
-    manifest_of_site,
-    paths_of_site,
-    verify_corrections,
-    verify_growth,
-    verify_head,
-    verify_local_log,
-    verify_log,
-    verify_shown,
-    verify_site,
-    verify_versions,
-)
-from generator._internal.publish.verify.web_reader import WebReader
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import line_with_file
-from generator._internal.system.packed_paths import PackedPaths
 
 _MAX_LISTED = 50
 
@@ -110,219 +63,18 @@ def verify(
     skips_lists: bool = False,
 ) -> None:
     """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
-    findings = verify_and_report(
-        site,
-        root,
-        older=older,
-        head=head,
-        authority=authority,
-        skips_history=skips_history,
-        skips_lists=skips_lists,
-        reads_all=reads_all,
-        form=form,
-    )
-    if any(finding.is_error for finding in findings):
+    if site is not None and not is_web_address(site) and not Path(site).is_dir():
+        raise click.UsageError(_("找不到 {path}").format(path=site))
+    options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all)
+    result = verify_county(root, options, effective_date(None, None))
+    print_verification(result, form)
+    if any(finding.is_error for finding in result.findings):
         raise SystemExit(1)
 
 
-def verify_and_report(
-    site: str | None,
-    root: Path,
-    *,
-    older: Path | None = None,
-    head: str = "",
-    authority: Path | None = None,
-    skips_history: bool = False,
-    skips_lists: bool = False,
-    reads_all: bool = False,
-    form: str = "text",
-) -> list[Finding]:
-    """Check ``site`` as the command's options say, and print and return the findings."""
-    withheld: set[str] = set()
-    read, names, folder = _open_site(site, root, withheld)
-    log = read(LOG) if site else _bytes_at(root / LOG)
-    entries = read_log(log or b"", read_long_line)[0]
-    findings: list[Finding] = []
-    notes: list[str] = []
-    skipped: list[str] = []
-    unread = 0
-    if site:
-        notes.append(_("网站：{site}").format(site=site))
-        expiry_watcher, today = ExpiryWatcher(read, withheld), _today(root)
-        folder_check = (
-            None
-            if folder is None
-            else FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
-        )
-        mismatches = list(verify_site(expiry_watcher, names, folder_check))
-        if folder_check is not None:
-            expiry_watcher.days |= folder_check.days
-            unread += folder_check.unread
-        findings += expiry_watcher.with_expiry_findings(mismatches, today)
-        findings += _check_commitments(root, read, names, entries, notes)
-    manifest = manifest_of_site(read) if site else None
-    manifest_metadata = manifest.facts if manifest is not None else None
-    findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
-    if log is not None:
-        notes.append(
-            _("日志 {count} 条，校验值 {head}").format(
-                count=len(entries), head=entries[-1].digest if entries else "-"
-            )
-        )
-    if site:
-        notes += (*_rollback_notes(read, entries), *kept_notes(manifest, entries))
-        findings += report_purges(root, entries, notes.append, lists_folder(root))
-        findings += verify_corrections(read, entries)
-        findings += verify_shown(read, entries)
-    if older is not None:
-        findings += verify_growth(older.read_bytes(), log or b"")
-    if head:
-        findings += verify_head(entries, head)
-    signature_findings = list(_check_signatures(root, entries, read, notes, skipped))
-    # Where signatures have just become required, this check must not stop the publication that signs.
-    findings += (
-        finding
-        for finding in signature_findings
-        if site or finding.code != "log-unsigned" or not predates_signing(root)
-    )
-    if authority is not None:
-        findings += verify_timestamps(entries, read, authority, notes.append)
-    if site and log is not None:
-        findings += verify_local_log(root, log)
-    if not skips_history and (root / "site_config" / "county.yaml").is_file():
-        findings += _check_history(root, entries, notes, skipped)
-        if skips_lists:
-            skipped.append(_("没有逐行核对名单"))
-        else:
-            lists = _check_lists(root, notes, skipped, reads_all=reads_all)
-            findings += lists.findings
-            unread += lists.unread
-    if unread:
-        skipped.append(
-            _("其中 {count} 个文件核对过，以后没有改动，这次没有重读（全部重读：--all）").format(count=unread)
-        )
-    _print_report(findings, [*notes, *skipped], form, is_whole=not skipped)
-    return findings
-
-
-def _today(root: Path) -> date:
-    """Return the day on which the county's lists are checked; a demonstration has one of its own."""
-    is_county = (root / "site_config" / "county.yaml").is_file()
-    return day_of_lists(load_settings(root, needs_private=False)) if is_county else effective_date(None, None)
-
-
-def _open_site(
-    site: str | None, root: Path, withheld: set[str]
-) -> tuple[Callable[[str], bytes | None], PackedPaths | None, Path | None]:
-    """Return a reader for the site's files and, for a site on this machine, its paths and its folder.
-
-    The reader adds to ``withheld`` each path for which the web server answers 410.
-    """
-    if site is None:
-        return (lambda path: _bytes_at(root / path)), None, None
-    if urllib.parse.urlsplit(site).scheme in ("http", "https"):
-        return WebReader(site, withheld), None, None
-    if not Path(site).is_dir():
-        raise click.UsageError(_("找不到 {path}").format(path=site))
-    # Resolve the link once: a switch during the run would mix the files of two releases.
-    folder = Path(site).resolve()
-    return reader_of(folder), PackedPaths(walk_files(folder)), folder
-
-
-def _bytes_at(path: Path) -> bytes | None:
-    try:
-        return path.read_bytes()
-    except OSError:
-        return None
-
-
-def _check_signatures(
-    root: Path,
-    entries: list[LogEntry],
-    read: Callable[[str], bytes | None],
-    notes: list[str],
-    skipped: list[str],
-) -> Iterator[Finding]:
-    """Yield a finding for each invalid signature of the log, and for a missing one that is required."""
-    content = read(SIGNATURES) or b""
-    if content and (root / ALLOWED).is_file():
-        yield from verify_signatures(entries, content, root / ALLOWED, notes.append)
-    elif content:
-        skipped.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
-    if (root / "site_config" / "county.yaml").is_file() and load_settings(
-        root, needs_private=False
-    ).requires_signatures:
-        yield from unsigned_newest(entries, content, LOG)
-
-
-def _check_commitments(
-    root: Path,
-    read: Callable[[str], bytes | None],
-    names: PackedPaths | None,
-    entries: list[LogEntry],
-    notes: list[str],
-) -> Iterator[Finding]:
-    """Yield a finding for each list without names whose page differs from its list commitment."""
-    paths = names if names is not None else paths_of_site(read)
-    count = len(commitment_paths(paths))
-    if count:
-        notes.append(_("只显示户数和合计的名单 {count} 份：和登记过的承诺核对了").format(count=count))
-        for path in replaced_commitments(read, paths, entries):
-            notes.append(
-                _("{path} 不是最初公开的承诺，证明不了原来的户数和合计：请看更正记录").format(path=path)
-            )
-        yield from verify_commitments(read, paths, entries, language_of_page(root, read("index.html") or b""))
-
-
-def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]) -> Iterator[str]:
-    """Yield, after a rollback, which release is served and which of its pages were changed since."""
-    if not entries or entries[-1].kind != LogKind.ROLLBACK:
-        return
-    restored = next((entry.number for entry in entries if entry.digest == entries[-1].record), 0)
-    yield _("日志第 {number} 条是退回：放回的是第 {back} 条公开的网站").format(
-        number=entries[-1].number, back=restored
-    )
-    for page, day in closed_afterwards(read).items():
-        yield _("{page}：公示期已满，{day} 换成了期满以后的样子，不是当时的原样").format(page=page, day=day)
-
-
-def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
-    """Compare the lists in the private content folder with their list commitments."""
-    private = load_settings(root, needs_private=False).private_content
-    if private is not None and not private.is_dir():
-        skipped.append(_("这里没有名单的仓库，不查名单"))
-    if private is None or not private.is_dir():
-        return ListReport(0, 0, ())
-    report = verify_private_lists(load_config(root), verify_cache_of(root, "", reads_all))
-    if report.count:
-        notes.append(_("还没有删除的名单 {count} 份：逐行核对了承诺").format(count=report.count))
-    return report
-
-
-def _check_history(
-    root: Path, entries: list[LogEntry], notes: list[str], skipped: list[str]
-) -> Iterator[Finding]:
-    settings = load_settings(root, needs_private=False)
-    if not has_git():
-        skipped.append(_("没有安装 git，没有核对以前的版本"))
-        return
-    if is_shallow(settings.content):
-        skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
-        return
-    versions = CommittedVersions(
-        root, settings.content, (path for entry in entries for path in entry.changes)
-    )
-    if not versions:
-        skipped.append(_("这里没有版本历史，没有核对以前的版本"))
-        return
-    purged: dict[str, frozenset[str] | None] = {}
-    yield from verify_purges(root, entries, purged)
-    logged = sum(digest is not None for entry in entries for digest in entry.changes.values())
-    notes.append(_("仓库历史：核对了日志登记的 {count} 个版本").format(count=logged))
-    yield from verify_versions(entries, versions.holds, purged)
-
-
-def _print_report(findings: list[Finding], notes: list[str], form: str, *, is_whole: bool) -> None:
+def print_verification(result: Verification, form: str = "text") -> None:
+    """Print what was checked, the mismatches and the verdict."""
+    findings, notes = result.findings, [*result.notes, *result.skipped]
     if form == "json":
         report = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
         click.echo(json.dumps(report, ensure_ascii=False, indent=1))
@@ -341,4 +93,4 @@ def _print_report(findings: list[Finding], notes: list[str], form: str, *, is_wh
     if errors:
         click.echo(_("不相符 {count} 处").format(count=errors))
     else:
-        click.echo(_("全部相符") if is_whole else _("这次看过的都相符"))
+        click.echo(_("这次看过的都相符") if result.skipped else _("全部相符"))

@@ -1,4 +1,4 @@
-"""Serves the county's desk behind a web server, and invites its administrators."""
+"""Serves the county's desk behind a web server."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_now
-from generator._internal.config.people import EVERYWHERE
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 
@@ -28,30 +27,6 @@ def checked_address(address: str) -> str:
     if not _ADDRESS.fullmatch(address):
         raise click.UsageError(_("填报台的地址要写成 https://域名，后面不带路径"))
     return address
-
-
-def invite_administrator(address: str, home_folder: Path, name: str) -> str:
-    """Return the sentence with a new invitation for the administrator ``name``; raises SetupError."""
-    from generator._internal.desk.accounts.account import AccountError, AccountRole
-    from generator._internal.desk.accounts.account_store import INVITATION_DAYS
-    from generator._internal.desk.web.county.county_desk import CountyDesk
-
-    county_desk = CountyDesk.open(checked_address(address), home_folder)
-    accounts, existing = county_desk.accounts, county_desk.accounts.named(name)
-    if existing is not None and existing.role is not AccountRole.ADMINISTRATOR:
-        raise SetupError(_("「{name}」不是管理员，请换一个登录名").format(name=name))
-    try:
-        invitation = (
-            accounts.reset(existing, china_now())
-            if existing
-            else accounts.invite(name, AccountRole.ADMINISTRATOR, (EVERYWHERE,), china_now())
-        )
-    except AccountError as refused:
-        raise SetupError(str(refused)) from None
-    text = _("请管理员「{name}」在 {days} 天内打开这份邀请，只能用一次：{link}")
-    return text.format(
-        name=invitation.account.name, days=INVITATION_DAYS, link=county_desk.link_of(invitation)
-    )
 
 
 def serve_county_desk(

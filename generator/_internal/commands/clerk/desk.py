@@ -10,8 +10,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.clerk.county_desk import invite_administrator, serve_county_desk
-from generator._internal.commands.common_options import china_now, root_option
+from generator._internal.commands.clerk.county_desk import checked_address, serve_county_desk
+from generator._internal.commands.common_options import TERMINAL, china_now, root_option
 from generator._internal.messages import N_, _
 
 
@@ -66,35 +66,41 @@ def desk(
 ) -> None:
     """Serve the desk on the loopback address until interrupted."""
     from generator._internal.commands.clerk.desk_server import listen
+    from generator._internal.desk.hosting.administrator import invite_administrator
     from generator._internal.desk.web.access_control import AccessControl, free_port, lan_address
     from generator._internal.desk.web.app import create_app
     from generator._internal.desk.web.app_context import AppContext
     from generator._internal.desk.web.background import start_clean_up
 
     if demo:
-        from generator._internal.commands.clerk.demo_desk import serve_demonstration
+        from generator._internal.desk.hosting.demonstration import PASSWORD, open_demonstration
 
         if lan or address or site or invite or repository:
             raise click.UsageError(
                 _("--demo 只在本机打开虚构的县，只能和 --home、--port、--no-browser 一起写")
             )
-        serve_demonstration(home or _user_folder() / "demo", port, opens_browser=not no_browser)
+        with open_demonstration(home or _user_folder() / "demo", port, china_now, TERMINAL) as shown:
+            if not no_browser:
+                threading.Timer(2, webbrowser.open, [f"{shown.address}/"]).start()
+            serve_county_desk(
+                shown.root, shown.home, shown.port, shown.address, shown.site, demo_password=PASSWORD
+            )
         return
     home = home or _user_folder()
     if repository:
-        from generator._internal.commands.clerk.server_link import link_to_server
+        from generator._internal.desk.hosting.server_link import link_to_server
         from generator._internal.server.desk_service import DeskPaths
 
         if lan or invite or not address:
             raise click.UsageError(_("--server 要和 --address 一起写，不能和 --lan、--invite 一起写"))
-        root = link_to_server(DeskPaths(repository), home, port)
+        root = link_to_server(DeskPaths(repository), home, port, TERMINAL)
     if home.is_relative_to(root):
         raise click.UsageError(_("--home 不能放在县的文件夹里：没交的表和密钥不能进记录。"))
     if address:
         if lan:
             raise click.UsageError(_("--lan 只用于一台电脑的填报台，不能和 --address 一起写"))
         if invite:
-            click.echo(invite_administrator(address, home, invite))
+            click.echo(invite_administrator(checked_address(address), home, invite, china_now()))
         else:
             serve_county_desk(root, home, port, address, site)
         return

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.auditor.git_diff_driver import driver_commands
 from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.county.upgrade import unpinned
@@ -18,6 +17,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import is_name, with_administrator
+from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (

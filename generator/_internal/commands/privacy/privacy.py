@@ -23,6 +23,7 @@ from generator._internal.messages import N_, _
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
     KINDS,
+    MOVE_NAMED_LIST,
     PLACES,
     describe_location,
     is_in_picture,
@@ -188,7 +189,7 @@ def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
     if leak.kind == PERSON_LIST:
-        hint = hint.replace(_("这个文件"), f"{shlex.quote(leak.file)} ", 1)
+        hint = _(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
     return Finding(leak.kind, place, wording.message, hint, leak.severity)
 

@@ -12,16 +12,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import effective_date
-from generator._internal.commands.privacy.purge_lists import county_beside, holds_lists, purge_signer
-from generator._internal.commands.privacy.purge_proof import confirm_purge, inspect_records
-from generator._internal.commands.privacy.purge_push import (
-    finish_here,
-    has_no_old_site,
-    is_published,
-    open_remote,
-    push_purge,
-)
+from generator._internal.commands.common_options import TERMINAL, effective_date
 from generator._internal.git.purge.find_value import SearchResult, find_values
 from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
@@ -43,6 +34,15 @@ from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.scan_git import scan_message
 from generator._internal.records.source_file import PARTIES_SUFFIX
+from generator._internal.server.erasure.purge_lists import county_beside, holds_lists, purge_signer
+from generator._internal.server.erasure.purge_proof import confirm_purge, inspect_records
+from generator._internal.server.erasure.purge_push import (
+    finish_here,
+    has_no_old_site,
+    is_published,
+    open_remote,
+    push_purge,
+)
 
 _MAX_COMMITS_LISTED = 8
 _PUSH = ("git push --force --all", "git push --force --tags")
@@ -93,6 +93,7 @@ def purge(
     pushes: bool = False,
 ) -> None:
     """Explain what a purge would do, or with --yes do it and leave a record."""
+    today = effective_date(None, None)
     try:
         patterns = _read_patterns(root, bool(files), ask, value_from)
         paths = tuple(_path_in_repository(file) for file in files)
@@ -109,11 +110,11 @@ def purge(
             click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
             if remote is not None:
                 click.echo(_("填报台上还没有送到服务器的表没有查：刚交的，请过五分钟再运行一次"))
-            is_done = finish_here(root, patterns) & confirm_purge(root, patterns)
+            is_done = finish_here(root, patterns, TERMINAL) & confirm_purge(root, patterns, today, TERMINAL)
             # The same command once more must not call a purge done that the server has not published.
             if remote is not None and (records := list(list_records(root))):
-                is_done &= is_published(root, remote, records[-1].relative_to(root).as_posix())
-                is_done &= has_no_old_site(root)
+                is_done &= is_published(root, remote, records[-1].relative_to(root).as_posix(), TERMINAL)
+                is_done &= has_no_old_site(root, TERMINAL)
             if not is_done:
                 raise SystemExit(1)
             return
@@ -125,7 +126,7 @@ def purge(
         request = _purge_request(patterns, paths, kind, role, reason)
         request = replace(request, onto=remote.tracking if remote else "")
         signer = None if unsigned else purge_signer(root, key)
-        before = inspect_records(root, patterns, draws_pages=False)
+        before = inspect_records(root, patterns, today, draws_pages=False)
         texts = (path for path in matches.texts if not path.endswith(PARTIES_SUFFIX))
         present = (root / path for path in texts if (root / path).is_file())
         changes_files = any(patterns.occur_in(path.read_bytes()) for path in present)
@@ -134,15 +135,15 @@ def purge(
         click.echo(_("没有执行，什么也没有改：{problem}").format(problem=refusal), err=True)
         raise SystemExit(1) from None
     _print_lines(_outcome_lines(outcome, signer))
-    is_done = finish_here(root, patterns)
+    is_done = finish_here(root, patterns, TERMINAL)
     if remote is not None:
-        is_done &= push_purge(root, remote, outcome.record) & has_no_old_site(root)
+        is_done &= push_purge(root, remote, outcome.record, TERMINAL) & has_no_old_site(root, TERMINAL)
     else:
         click.echo(
             _("还没有推送：服务器和网站上现在还有。管理员强制推送（暂时放开分支保护），所有远端都要推：")
         )
         _print_lines(f"       {command}" for command in push_commands(root) or _PUSH)
-    is_done &= confirm_purge(root, patterns, before)
+    is_done &= confirm_purge(root, patterns, today, TERMINAL, before)
     if changes_files and county_beside(root) is not None:
         click.echo(_("改了字的名单对不上原来的承诺，会被扣下。") + _(RENEW_COMMITMENT))
     _print_lines(_follow_up_lines())

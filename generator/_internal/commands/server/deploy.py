@@ -2,13 +2,28 @@
 
 from __future__ import annotations
 
+import gc
 import os
+from dataclasses import dataclass
 from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import effective_date, root_option
-from generator._internal.commands.server.deploy_county import DeployJob, deploy_county
+from generator._internal.builder.build_report import BuildReport
+from generator._internal.builder.config_cache import load_county
+from generator._internal.builder.workers.executors import ProcessPool
+from generator._internal.commands.common_options import TERMINAL, effective_date, root_option
+from generator._internal.commands.county.build import build_and_report
+from generator._internal.commands.server.publish import publish_and_report
+from generator._internal.commands.server.publish_common import publish_options
+from generator._internal.formats.ocr.reader import use_models
+from generator._internal.model.finding import HaltError
+from generator._internal.publish.releases.check_release import ReleaseProblems
+from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
+from generator._internal.server.deploy_county import DeployJob, deploy_county
+
+# Output, and the program's own folders.
+NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")
 
 
 @click.command()
@@ -31,6 +46,74 @@ def deploy(target: Path, root: Path) -> None:
         is_pipeline="CI" in given,
         is_staged="CUNWU_STAGED" in given,
     )
-    result = deploy_county(job)
+    result = deploy_county(job, JobVerbs(job), TERMINAL)
     click.echo(result.outcome.line)
     raise SystemExit(result.exit_code)
+
+
+@dataclass(frozen=True, slots=True)
+class JobVerbs:
+    """Runs the verbs of ``job`` in this process; those that most pushes do not need are imported late."""
+
+    job: DeployJob
+
+    def fetch_receipts(self) -> None:
+        from generator._internal.desk.sync.sync_clone import fetch_receipts
+
+        fetch_receipts(self.job.root, self.job.lists_address, TERMINAL, repairs=self.job.is_night)
+
+    def check(self) -> None:
+        from generator._internal.commands.county.check import check
+
+        _passes(check, "--root", self.job.root, "--format", self.job.check_format)
+
+    def scan(self, since: str) -> bool:
+        from generator._internal.commands.privacy.privacy import scan
+
+        scope = [f"--range={since}..HEAD"] if since else [f"--exclude={name}" for name in NOT_SCANNED]
+        return _passes(scan, self.job.root, *scope)
+
+    def build(self, *, is_whole: bool) -> BuildReport:
+        return build_and_report(self.job.root, ProcessPool(os.cpu_count() or 1), is_whole=is_whole)
+
+    def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
+        from generator._internal.commands.auditor.verify import print_verification
+        from generator._internal.publish.verify.verify_county import VerifyOptions, verify_county
+
+        options = VerifyOptions(site, skips_lists=skips_lists)
+        result = verify_county(self.job.root, options, effective_date(None, None))
+        print_verification(result)
+        return {finding.code for finding in result.findings if finding.is_error}
+
+    def publish(self, *, is_whole: bool) -> PublishResult | UnchangedSite | ReleaseProblems:
+        job = self.job
+        use_models(None)  # the build has read the pictures
+        gc.collect()  # or each worker would inherit what the build has left
+        config, county = load_county(job.root)
+        options = publish_options(
+            config,
+            job.key,
+            False,
+            tsa_url=job.tsa_url,
+            is_whole=is_whole,
+            only_changes=not is_whole,
+            county=county,
+        )
+        return publish_and_report(config, job.target, options)
+
+    def withhold(self, site: Path) -> bool:
+        from generator._internal.commands.privacy.privacy_seal import withhold
+
+        return _passes(withhold, site, "--root", self.job.root)
+
+
+def _passes(command: click.Command, *words: str | Path) -> bool:
+    """Run a command in this process, and return whether it ends with 0."""
+    try:
+        with command.make_context(command.name, list(map(str, words))) as context:
+            command.invoke(context)
+    except SystemExit as end:
+        return not end.code
+    except click.UsageError as error:
+        raise HaltError(error.format_message()) from None
+    return True

@@ -10,16 +10,16 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.common_options import TERMINAL, china_now
 from generator._internal.commands.privacy.privacy_hooks import hook_line
 from generator._internal.commands.server.backup import back_up_as_owner
-from generator._internal.commands.server.install_desk import (
+from generator._internal.commands.server.desk_options import (
     certificate_pair,
     desk_options,
-    install_own_desk,
-    install_separate_desk,
     plan_desk,
 )
 from generator._internal.config.county_config import load_config
+from generator._internal.desk.hosting.install_desk import install_own_desk, install_separate_desk
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.git.hooks.install_hooks import install_list_hooks, install_publisher
 from generator._internal.git.queries import stored_setting
@@ -183,9 +183,9 @@ def install_server(
         # Recorded so that ``cunwu doctor`` notices if the job's file disappears.
         run_as(find_user(name), ["git", "-C", str(repository), "config", "cunwu.schedule", str(path or "")])
     if desk_plan and is_for_another:
-        install_separate_desk(desk_plan, name, has_systemd=has_systemd)
+        install_separate_desk(desk_plan, name, TERMINAL, has_systemd=has_systemd)
     elif desk_plan and not no_desk_setup:
-        install_own_desk(desk_plan)
+        install_own_desk(desk_plan, china_now(), TERMINAL)
     if place:
         back_up_as_owner(repository, place)
 

@@ -15,7 +15,7 @@ from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.builder.config_cache import load_county
 from generator._internal.builder.outdated_villages import outdated_folders
 from generator._internal.commands.common_options import root_option
-from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
+from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options
 from generator._internal.commands.server.publish_common import (
     keep_option,
     key_option,
@@ -26,12 +26,10 @@ from generator._internal.commands.server.publish_common import (
     push_option,
     sign_option,
 )
-from generator._internal.commands.server.release_notice import notice_lines
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.git.remote.copy_to_branch import BranchCopy, copy_to_branch
 from generator._internal.messages import N_, _
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
-from generator._internal.publish.mirrors.known_mirrors import KnownMirror, note_mirror, note_target
+from generator._internal.publish.mirrors.known_mirrors import note_target
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import (
     PublishOptions,
@@ -40,9 +38,10 @@ from generator._internal.publish.releases.publish_site import (
     publish_site,
 )
 from generator._internal.publish.releases.release_folders import files_below
+from generator._internal.publish.releases.release_notice import notice_lines
 from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
-from generator._internal.publish.releases.village_trees import trees_of
 from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
+from generator._internal.server.copy_release import mirror_targets, put_on_branch
 from generator._internal.system.disk_errors import publish_disk_errors
 
 
@@ -220,20 +219,3 @@ def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, f
         raise click.UsageError(
             _("网站里有展示期有限的名单，分支的历史会一直留着它们。加 --forget，只留这一次的网站")
         )
-
-
-def put_on_branch(
-    root: Path, release: Path, branch: str, remote: str, message: str, *, forgets: bool
-) -> BranchCopy:
-    """Commit the files of ``release`` to ``branch`` with ``copy_to_branch``; raises SetupError.
-
-    The git tree id of each village's folder is saved beside the village tree, so git need not hash it again.
-    """
-    trees = trees_of(release).values()
-    tree_ids = {top_folder: name for tree in trees for top_folder, name in tree.git_tree_ids().items()}
-    list_files = partial(files_below, release)
-    copy = copy_to_branch(root, release, list_files, branch, remote, message, known=tree_ids, forgets=forgets)
-    for tree in trees:
-        tree.save_git_tree_ids(copy.folders)
-    note_mirror(release, KnownMirror(branch=branch, remote=remote))
-    return copy

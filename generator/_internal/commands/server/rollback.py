@@ -10,7 +10,7 @@ import click
 
 from generator._internal.builder.config_cache import load_county
 from generator._internal.commands.common_options import root_option
-from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options, mirror_targets
+from generator._internal.commands.server.mirrors import copy_to_mirrors, mirror_options
 from generator._internal.commands.server.publish_common import (
     keep_option,
     key_option,
@@ -26,6 +26,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.programs.server_user import require_owner
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.rollback_site import roll_back
+from generator._internal.server.copy_release import mirror_targets
 from generator._internal.system.disk_errors import publish_disk_errors
 
 

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 import click
 
 from generator._internal.commands.common_options import output_option, root_option, write_report
-from generator._internal.commands.server.install_desk import (
+from generator._internal.commands.server.desk_options import (
     certificate_pair,
     desk_address,
     desk_host,

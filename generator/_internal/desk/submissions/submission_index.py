@@ -29,12 +29,11 @@ from generator._internal.git.commit_messages import CommitMessage, list_notes, l
 from generator._internal.git.queries import reaches
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
 from generator._internal.git.remote.remote_sync import refs_below
-from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import Repository
 from generator._internal.messages import N_, _
 
 KEPT_PER_VILLAGE = 50
-WAITING_FOLDER = f"{WAITING}{BRANCH}"
 ARCHIVES = (f"{DONE}returned/", f"{DONE}withdrawn/")
 # Why a submission is withdrawn whose rows a later one holds.
 MERGED = N_("并进了后交的一份")

@@ -7,13 +7,16 @@ A ``Carrier`` runs git against that repository's remote.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from functools import partial
 from pathlib import Path
 
 from generator._internal.config.settings import Settings
 from generator._internal.desk.sync.left_behind import off_main, unsaved_files
 from generator._internal.git.init_repository import init_repository
+from generator._internal.git.queries import reaches
 from generator._internal.git.remote.carried_note import note_carried
 from generator._internal.git.remote.catch_up import catch_up, commit_of, left_out_by_restore
+from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.receipt_refs import (
     RECEIPTS,
     Carrier,
@@ -21,6 +24,7 @@ from generator._internal.git.remote.receipt_refs import (
     in_batches,
     named_digests,
     remote_settings,
+    require_taken,
     set_remote,
 )
 from generator._internal.git.remote.remote_sync import (
@@ -46,7 +50,6 @@ from generator._internal.records.receipt_store import (
 )
 
 _ORIGIN, _TEMPORARY_REMOTE = "origin", "cunwu-lists"
-_TRIES = 5
 _HEADS = "refs/heads/"
 # Git setting of the private clone: the public URL for which its remote is deliberately hosted elsewhere.
 _SEPARATE_REMOTE_KEY = "cunwu.apart"
@@ -147,25 +150,18 @@ class CarryAlong:
         if not upstream:
             return
         tracked = f"refs/remotes/{carrier.remote}/{upstream.removeprefix(_HEADS)}"
-        if carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote).returncode == 0:
-            self._catch_up(repo_root, tracked)
+        fetch = partial(carrier.git, "fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote)
+        follow = partial(self._catch_up, repo_root, tracked)
+        if fetch().returncode == 0:
+            follow()
         else:
             self.notes.append(_("名单没有传送：{why}").format(why=_("连不上名单的仓库，或没有权限")))
-        for tries_left in reversed(range(_TRIES)):
-            seen = commit_of(repo_root, tracked)
-            if commit_of(repo_root, "HEAD") in (None, seen):
-                break
-            try:
-                self.server_output += carrier.push([f"HEAD:{upstream}"], publishes=publishes)
-            except HaltError:
-                # Another push may have come first.
-                carrier.git("fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote)
-                if not tries_left or commit_of(repo_root, tracked) == seen:
-                    raise
-                self._catch_up(repo_root, tracked)
-            else:
+        if commit_of(repo_root, "HEAD") not in (None, commit_of(repo_root, tracked)):
+            push = partial(carrier.try_push, [f"HEAD:{upstream}"], publishes=publishes)
+            result = push_in_turn(repo_root, tracked, push=push, fetch=fetch, follow=follow)
+            if result.is_taken or not reaches(repo_root, tracked, "HEAD"):
+                self.server_output += require_taken(result)
                 self.has_sent = True
-                break
         assert self._settings.private_content is not None  # the clone was found by it
         self._settings.private_content.mkdir(exist_ok=True)
         if unsaved_files(repo_root, [self._settings.private_content, repo_root / PURGES]):

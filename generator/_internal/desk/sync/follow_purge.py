@@ -16,7 +16,7 @@ from pathlib import Path
 from generator._internal.desk.submissions.journal import move_or_refuse
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission_contents import done_ref
-from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
+from generator._internal.desk.submissions.submission_index import ARCHIVES
 from generator._internal.desk.submissions.submission_message import (
     NUMBER,
     PREPARED,
@@ -37,7 +37,7 @@ from generator._internal.git.commit_messages import CommitMessage
 from generator._internal.git.purge.erased_history import prune, stale_refs, stored_remains
 from generator._internal.git.purge.purge_record import PurgeRecord, read_purge_record
 from generator._internal.git.remote.remote_sync import refs_below
-from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import CommitAuthor, Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import _

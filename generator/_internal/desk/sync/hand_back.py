@@ -12,12 +12,11 @@ from datetime import datetime
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.desk.submissions.journal import move_or_refuse
 from generator._internal.desk.submissions.record_roots import RecordRoots
-from generator._internal.desk.submissions.submission_index import WAITING_FOLDER
 from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
 from generator._internal.desk.sync.publisher_state import LATER, PublisherState
 from generator._internal.git.commit_messages import CommitMessage, list_notes, list_ref_commits
 from generator._internal.git.queries import reaches
-from generator._internal.git.remote.submission_refs import DONE, WAITING
+from generator._internal.git.remote.submission_refs import DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import Blob, CommitAuthor, Repository
 from generator._internal.messages import _
 from generator._internal.server.push.review_signatures import SIGNERS

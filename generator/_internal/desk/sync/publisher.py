@@ -16,7 +16,7 @@ from typing import Protocol
 
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
-from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
+from generator._internal.desk.submissions.submission_index import ARCHIVES
 from generator._internal.desk.submissions.submission_message import parse_message
 from generator._internal.desk.sync.follow_purge import Purge, purges_in, sweep
 from generator._internal.desk.sync.hand_back import hand_back, is_about_reviewers, note_causes, own_commits
@@ -31,7 +31,7 @@ from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.push_outcome import Outcome, is_unpublished, read_outcome
 from generator._internal.git.remote.receipt_refs import CHANGED_RECEIPTS
 from generator._internal.git.remote.remote_sync import PushResult, merge_base, refs_below, refs_holding
-from generator._internal.git.remote.submission_refs import BRANCH
+from generator._internal.git.remote.submission_refs import BRANCH, WAITING_FOLDER
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
 from generator._internal.model.publication_log import NAME as LOG
@@ -282,7 +282,7 @@ class Publisher:
         for side in unsent:
             assert side.tip is not None
             result = side.clone.push_branch(side.tip)
-            if result.refused or not result.has_arrived:
+            if not result.is_taken:
                 if side is main and is_refusal(result):
                     self._send_what_passes(main.clone, main.tip or "", moment)
                 else:
@@ -301,7 +301,7 @@ class Publisher:
         while len(commits) > 1:
             merged = self._remote_merge.merged(main.record_root, commits[-2].commit, theirs)
             result = main.push_branch(merged)
-            if result.has_arrived and not result.refused:
+            if result.is_taken:
                 self._note_answer(result, moment)
                 break
             if not is_refusal(result):

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.submissions.record_roots import RecordRoot
-from generator._internal.desk.submissions.submission_index import ARCHIVES, WAITING_FOLDER
+from generator._internal.desk.submissions.submission_index import ARCHIVES
 from generator._internal.desk.sync.hand_back import own_commits
 from generator._internal.git.commit_messages import CommitMessage
 from generator._internal.git.ref_stamp import ref_stamp
@@ -24,7 +24,7 @@ from generator._internal.git.remote.remote_sync import (
     remote_of,
     upstream_branch,
 )
-from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
@@ -139,7 +139,7 @@ class ServerClone:
         self._push([f":{ref}"])
         result = self._push([f"{theirs}:{ref}"], (f"--push-option={PUBLISH}",))
         self._push([f":{ref}"])
-        return result if result.has_arrived and not result.refused else None
+        return result if result.is_taken else None
 
     def require_moved_on(self, result: PushResult) -> None:
         """Raise ServerError unless a push failed only because another came first."""
@@ -151,14 +151,14 @@ class ServerClone:
 
     def _push(self, refspecs: Sequence[str], options: Sequence[str] = ()) -> PushResult:
         result = push(self.folder, self.remote, refspecs, seconds=_PUSH_SECONDS, options=options)
-        if result.output_lines and (result.refused or not result.has_arrived):
+        if result.output_lines and not result.is_taken:
             log_problem("\n".join(result.output_lines))
         return result
 
     def _is_taken(self, result: PushResult) -> bool:
         if is_refusal(result):
             return False
-        if result.refused or not result.has_arrived:
+        if not result.is_taken:
             raise self._not_taken()
         return True
 

@@ -7,7 +7,7 @@ A submission is a clerk's branch that awaits review. A record root is a reposito
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from pathlib import Path
 
@@ -20,12 +20,12 @@ from generator._internal.desk.sync.merge_remote import RemoteMerge
 from generator._internal.desk.sync.server_clone import ServerClone, ServerError
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.ref_stamp import file_stamp, ref_stamp
+from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.push_outcome import is_unpublished, without_status
 from generator._internal.git.remote.remote_sync import (
     create_bundle,
     fetch,
     holds_bundle,
-    list_heads,
     no_prompts,
     push,
     push_address,
@@ -35,7 +35,7 @@ from generator._internal.git.remote.remote_sync import (
     remote_of,
     upstream_branch,
 )
-from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
+from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.git.run_git import git_lines
 from generator._internal.messages import N_, _
@@ -47,7 +47,6 @@ _HEADS = "refs/heads/"
 _BUNDLE_REMOTE = "carried"
 _UNPUBLISHED, _OUTPUT_LINES = "unpublished.txt", 8
 _SIZE_LIMIT = 512 * 1024 * 1024
-_TRIES = 3
 _NAME = re.compile(r"desk/[a-z0-9][a-z0-9_-]{0,150}")
 _DONE_NAME = re.compile(r"(?:returned|withdrawn)/[a-z0-9][a-z0-9_-]{0,150}")
 
@@ -71,7 +70,6 @@ class Sync:
 
     def __init__(self, record_roots: RecordRoots, reviewers: Reviewers, home_folder: Path) -> None:
         self._record_roots, self._home = record_roots, home_folder
-        self._server_output: list[str] = []
         self._remote_merge = RemoteMerge(record_roots, reviewers)
         # Every page asks what is unsent, so the answer is kept with the state of the files that decide it.
         self._tracking: tuple[object, str | None] = (None, None)
@@ -87,10 +85,12 @@ class Sync:
         private_sync = self._private_sync(self._clones()[0].record_root)
         private_sync.connect()
         clones = self._clones()
-        self._server_output.clear()
-        for _try in range(_TRIES):
+        has_new_commits = False
+
+        def take_in() -> None:
+            nonlocal has_new_commits
             for clone in clones:
-                report += self._fetch(clone)
+                report.extend(self._fetch(clone))
             # The server reports on publishing only when the main branch moves.
             has_new_commits = bool(self.unsent())
             try:
@@ -98,22 +98,18 @@ class Sync:
                 private_sync.exchange_receipts(publishes=not has_new_commits)
             except HaltError as problem:
                 raise GitRefusedError(str(problem)) from None
-            self._server_output += private_sync.server_output
-            if all(map(self._send, reversed(clones))):
-                waiting = len(refs_below(self._record_roots.main_repository.repo_root, f"{WAITING}{BRANCH}"))
-                report.append(_("已送到县里"))
-                if waiting:
-                    report.append(_("另有 {count} 份等待审核").format(count=waiting))
-                report += dict.fromkeys(private_sync.notes)
-                if has_new_commits or private_sync.server_output:
-                    self._note_publishing()
-                refusal = self.unpublished()
-                if refusal:
-                    report.append(
-                        _("但是县里没有发布，网站保持原样。县里说：{reason}").format(reason=refusal)
-                    )
-                return "；".join(report)
-        raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
+
+        take_in()
+        output = [line for clone in reversed(clones) for line in _send(clone, take_in)]
+        report.append(_("已送到县里"))
+        if waiting := refs_below(self._record_roots.main_repository.repo_root, WAITING_FOLDER):
+            report.append(_("另有 {count} 份等待审核").format(count=len(waiting)))
+        report += dict.fromkeys(private_sync.notes)
+        if has_new_commits or private_sync.server_output:
+            self._note_publishing([*private_sync.server_output, *output])
+        if refusal := self.unpublished():
+            report.append(_("但是县里没有发布，网站保持原样。县里说：{reason}").format(reason=refusal))
+        return "；".join(report)
 
     def adopt(self, repository: Repository, remote: str) -> str:
         """Take over the submissions that were fetched from ``remote``, and return a message on them."""
@@ -130,14 +126,14 @@ class Sync:
         settings, address = self._record_roots.open().settings, lists_address(record_root.folder, public)
         return CarryAlong(self._record_roots.root, settings, address, no_prompts())
 
-    def _note_publishing(self) -> None:
+    def _note_publishing(self, output: Sequence[str]) -> None:
         """Store the server's reason for not publishing, or delete it once the server publishes."""
         path = self._home / _UNPUBLISHED
-        if not is_unpublished(self._server_output):
+        if not is_unpublished(output):
             path.unlink(missing_ok=True)
             return
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        write_atomic(path, "\n".join(without_status(self._server_output)[-_OUTPUT_LINES:]).encode("utf-8"))
+        write_atomic(path, "\n".join(without_status(output)[-_OUTPUT_LINES:]).encode("utf-8"))
 
     def unpublished(self) -> str:
         """Return why the server did not publish the last push, or "" if it did."""
@@ -184,7 +180,7 @@ class Sync:
             branch = repository.branch()
             remote = remote_of(repository.repo_root, branch)
             remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/") if remote else {}
-            refs = [branch, *refs_below(repository.repo_root, f"{WAITING}{BRANCH}", DONE)]
+            refs = [branch, *refs_below(repository.repo_root, WAITING_FOLDER, DONE)]
             is_private = record_root.folder != self._record_roots.main_repository.repo_root
             file_stem = f"{county}-{_('个人名单-不公开-') if is_private else ''}{today.isoformat()}"
             path = _unused_path(folder, file_stem)
@@ -200,10 +196,10 @@ class Sync:
         repository = record_root.repository
         assert repository is not None
         branch = repository.branch()
-        mains = [ref for ref in heads if ref.startswith(_HEADS) and not ref.startswith(f"{WAITING}{BRANCH}")]
+        mains = [ref for ref in heads if ref.startswith(_HEADS) and not ref.startswith(WAITING_FOLDER)]
         main = branch if branch in mains else (mains[0] if len(mains) == 1 else "")
         wanted = {
-            f"{WAITING}{BRANCH}": f"refs/remotes/{_BUNDLE_REMOTE}/{BRANCH}",
+            WAITING_FOLDER: f"refs/remotes/{_BUNDLE_REMOTE}/{BRANCH}",
             DONE: f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/",
         }
         refspecs = [
@@ -257,41 +253,9 @@ class Sync:
         report = [adopted] if adopted and clone.folder == self._record_roots.main_repository.repo_root else []
         return [*report, _("主线新增 {count} 次提交").format(count=count)] if count else report
 
-    def _send(self, clone: ServerClone) -> bool:
-        """Push, and return False if the remote has moved on since the fetch."""
-        branch, remote, upstream = clone.repository.branch(), clone.remote, clone.upstream
-        waiting = refs_below(clone.folder, f"{WAITING}{BRANCH}")
-        archived = refs_below(clone.folder, DONE)
-        names = {ref for ref in clone.known_refs() if ref.startswith(f"{WAITING}{BRANCH}")}
-        # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
-        deletions = [f":{ref}" for ref in sorted(names - set(waiting))]
-        result = push(clone.folder, remote, [f"{branch}:{upstream}", *(f"{ref}:{ref}" for ref in waiting)])
-        if result.is_behind:
-            return False
-        if upstream in result.refused:
-            # Another push may have come first while the server checked this one.
-            seen = clone.theirs()
-            if (list_heads(clone.folder, remote) or {}).get(upstream, seen) != seen:
-                return False
-        self._server_output += result.output_lines
-        if result.is_declined:
-            log_problem("\n".join(result.output_lines))
-            raise GitRefusedError(_why_declined(result.output_lines))
-        if not result.has_arrived or result.refused:
-            server_output = " ".join(result.output_lines[:5])
-            raise GitRefusedError(
-                _("远端没有收下。{said}请检查网络和权限；也可以做成一个包，用优盘带到乡镇。").format(
-                    said=server_output
-                )
-            )
-        if archived or deletions:
-            # This push may fail: a host that accepts only branches already has what matters.
-            push(clone.folder, remote, [*(f"{ref}:{ref}" for ref in archived), *deletions])
-        return True
-
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
         """Create branches for the new submissions of ``source``, and return a message with their count."""
-        waiting = refs_below(repository.repo_root, f"{WAITING}{BRANCH}")
+        waiting = refs_below(repository.repo_root, WAITING_FOLDER)
         archived = refs_below(repository.repo_root, DONE)
         for ref, commit in refs_below(repository.repo_root, f"refs/remotes/cunwu-{source}/").items():
             name = ref.removeprefix(f"refs/remotes/cunwu-{source}/")
@@ -334,7 +298,7 @@ class Sync:
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
         """Delete the branches of submissions that are merged into the main branch."""
-        for ref in refs_holding(repository.repo_root, repository.tip("HEAD"), f"{WAITING}{BRANCH}"):
+        for ref in refs_holding(repository.repo_root, repository.tip("HEAD"), WAITING_FOLDER):
             repository.move([(ref, "", waiting.get(ref) or repository.tip(ref))], "landed")
 
     def _open_bundle(self, path: Path) -> tuple[RecordRoot, Mapping[str, str]]:
@@ -361,6 +325,37 @@ class Sync:
         moves = [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, *prefixes).items()]
         if moves:
             repository.move(moves, _BUNDLE_REMOTE)
+
+
+def _send(clone: ServerClone, take_in: Callable[[], None]) -> Sequence[str]:
+    """Push the main branch and the submissions, and return the server's output; raises GitRefusedError."""
+    folder, main = clone.folder, f"{clone.repository.branch()}:{clone.upstream}"
+    result = push_in_turn(
+        folder,
+        clone.tracking,
+        push=lambda: push(folder, clone.remote, [main, *_refspecs(folder, WAITING_FOLDER)]),
+        fetch=lambda: fetch(folder, clone.remote, [f"+{clone.upstream}:{clone.tracking}"], is_trusted=True),
+        follow=take_in,
+    )
+    if result.is_behind:
+        raise GitRefusedError(_("远端一直有新内容进来，没有送成，请过一会儿再按一次推送"))
+    if result.is_declined:
+        log_problem("\n".join(result.output_lines))
+        raise GitRefusedError(_why_declined(result.output_lines))
+    if not result.is_taken:
+        text = _("远端没有收下。{said}请检查网络和权限；也可以做成一个包，用优盘带到乡镇。")
+        raise GitRefusedError(text.format(said=" ".join(result.output_lines[:5])))
+    # Delete finished branches on the remote too; their commits are in main or below refs/cunwu.
+    known = {ref for ref in clone.known_refs() if ref.startswith(WAITING_FOLDER)}
+    deletions = [f":{ref}" for ref in sorted(known - set(refs_below(folder, WAITING_FOLDER)))]
+    if rest := [*_refspecs(folder, DONE), *deletions]:
+        # This push may fail: a host that accepts only branches already has what matters.
+        push(folder, clone.remote, rest)
+    return result.output_lines
+
+
+def _refspecs(folder: Path, prefix: str) -> list[str]:
+    return [f"{ref}:{ref}" for ref in refs_below(folder, prefix)]
 
 
 def _why_declined(output_lines: Sequence[str]) -> str:

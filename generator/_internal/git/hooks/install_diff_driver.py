@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shlex
+import sys
 from pathlib import Path
 
 from generator._internal.git.run_git import git_lines, git_output, outside_git, run_git
@@ -61,3 +63,10 @@ def _write(path: Path, lines: list[str]) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     text = "".join(f"{line}\n" for line in lines)
     path.write_text(text, encoding="utf-8", errors="surrogateescape")
+
+
+def driver_commands(root: Path) -> tuple[str, str]:
+    """Return the shell commands of the diff driver and of the textconv filter."""
+    # -P stops Python from importing a folder called generator from the repository.
+    program = f"{shlex.quote(sys.executable)} -P -m generator.cli diff"
+    return f"{program} --root {shlex.quote(str(root))} --driver --", f"{program} --textconv --"

@@ -16,6 +16,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from generator._internal.git.remote.remote_sync import PushResult
 from generator._internal.git.remote.remotes import host_of
 from generator._internal.git.run_git import git_output, git_text, last_line, run_git, try_git
 from generator._internal.messages import _
@@ -61,6 +62,12 @@ class Carrier:
         self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
     ) -> list[str]:
         """Push and return the remote's output; raises HaltError where it refuses."""
+        return require_taken(self.try_push(refspecs, publishes=publishes, objects=objects))
+
+    def try_push(
+        self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
+    ) -> PushResult:
+        """Push and return the result; git's last line stands in for a remote that said nothing."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
         result = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
         if b"does not support push options" in result.stderr:
@@ -68,10 +75,9 @@ class Carrier:
         lines = result.stderr.decode("utf-8", "replace").splitlines()
         remote_lines = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
         output = [line.removeprefix("remote:").strip() for line in remote_lines]
-        if result.returncode:
-            problem = " ".join(output) or last_line(result.stderr)
-            raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=problem))
-        return output
+        if result.returncode and not output:
+            output = [last_line(result.stderr)]
+        return PushResult(not result.returncode, output_lines=tuple(output))
 
     def receipts(self) -> dict[str, str] | None:
         """Return the blob of each receipt there, by its name in a store; None if there is no answer."""
@@ -109,6 +115,13 @@ class Carrier:
             (Path(folder) / "info").mkdir()
             (Path(folder) / "info/alternates").write_bytes(os.fsencode(objects_folder) + b"\n")
             yield {"GIT_OBJECT_DIRECTORY": folder}
+
+
+def require_taken(result: PushResult) -> list[str]:
+    """Return the output of a push to the lists' repository; raises HaltError if that has not taken it."""
+    if not result.is_taken:
+        raise HaltError(_("名单的仓库没有收下：{problem}").format(problem=" ".join(result.output_lines)))
+    return list(result.output_lines)
 
 
 def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:

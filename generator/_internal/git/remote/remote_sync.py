@@ -33,6 +33,11 @@ class PushResult:
     output_lines: tuple[str, ...] = ()
     is_declined: bool = False
 
+    @property
+    def is_taken(self) -> bool:
+        """Return whether the remote has taken every ref."""
+        return self.has_arrived and not self.refused
+
 
 @dataclass(frozen=True, slots=True)
 class Bundle:

@@ -2,3 +2,4 @@
 
 WAITING, DONE = "refs/heads/", "refs/cunwu/"
 BRANCH = "desk/"
+WAITING_FOLDER = f"{WAITING}{BRANCH}"

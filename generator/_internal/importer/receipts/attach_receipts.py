@@ -19,6 +19,7 @@ from generator._internal.formats.text_piece import NO_TEXT, UNCLEAR, Extracted, 
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.receipts.read_invoices import FILE_LIMIT, UploadedFile, with_invoices
 from generator._internal.messages import _
+from generator._internal.messages.findings.privacy_findings import is_in_picture
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.receipt import (
@@ -33,6 +34,7 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.redact.clean_image import KIND as PICTURE
 from generator._internal.privacy.redact.clean_receipt import cleaned
 from generator._internal.privacy.redact.cover_numbers import proposed_bars
@@ -99,6 +101,7 @@ class AttachResult:
     findings: tuple[Finding, ...] = ()
     covered: int = 0
     invoices: Invoices = field(default_factory=dict)
+    is_coverable: bool = False  # an error lies where a person can black it out
 
     @property
     def has_errors(self) -> bool:
@@ -126,6 +129,7 @@ class CleanedFile(NamedTuple):
     content: bytes = b""
     sha256: str = ""
     covered: int = 0
+    is_coverable: bool = False
 
 
 class FileGuard:
@@ -145,14 +149,19 @@ class FileGuard:
                 content, covered = _black_out_numbers(upload, kind, content, self._phones)
         except ReceiptRejectedError as problem:
             return CleanedFile([Finding.of(problem.code, Place(name), **problem.facts)])
-        leaks = self.scanner.scan(name, _extract_text(content), is_content=True)
+        found = self.scanner.scan(name, _extract_text(content), is_content=True)
+        leaks = list(self.allowlist.keep(found, self._as_of))
         digest = hashlib.sha256(content).hexdigest()
         findings = [
             *_suffix_findings(upload, name),
-            *(_in_receipt(finding_of(leak), kind) for leak in self.allowlist.keep(leaks, self._as_of)),
+            *(_in_receipt(leak, kind) for leak in leaks),
             *_erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, self._config),
         ]
-        return CleanedFile(findings, kind, content, digest, covered)
+        is_coverable = any(
+            leak.is_error and is_in_picture(leak.where) and not _needs_screenshot(leak, kind)
+            for leak in leaks
+        )
+        return CleanedFile(findings, kind, content, digest, covered, is_coverable)
 
 
 def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
@@ -193,7 +202,7 @@ def attach_files(
     findings: list[Finding] = [] if has_looked else [Finding.of("attach-unlooked", place)]
     county = walk_county(config) if county is None else county
     guard = FileGuard(config, public_phone_numbers(location.village, county.townships, config), as_of)
-    covered = 0
+    covered, is_coverable = 0, False
     cleaned_files: dict[Receipt, tuple[str, bytes]] = {}
     files, refusals = with_invoices(files)
     findings += refusals
@@ -206,10 +215,13 @@ def attach_files(
         passed = guard.check(upload, covers=covers)
         findings += (*passed.findings, *map(finding_of, guard.allowlist.keep(leaks, as_of)))
         covered += passed.covered
+        is_coverable |= passed.is_coverable
         if passed.content:
             cleaned_files[Receipt(upload.caption, passed.sha256)] = (passed.kind, passed.content)
             invoices |= {passed.sha256: upload.invoices} if upload.invoices else {}
-    outcome = replace(outcome, findings=tuple(dict.fromkeys(findings)), covered=covered)
+    outcome = replace(
+        outcome, findings=tuple(dict.fromkeys(findings)), covered=covered, is_coverable=is_coverable
+    )
     if outcome.has_errors:
         return outcome
     attached = {receipt.sha256 for receipt in cell.receipts}
@@ -350,8 +362,13 @@ def _erasure_findings(digests: set[str], name: str, config: CountyConfig) -> Ite
         yield Finding.of("attach-erased", Place(name), reason=reason)
 
 
-def _in_receipt(finding: Finding, kind: str) -> Finding:
-    if kind == "pdf" and finding.code in ("private-bank-card", "private-account"):
+def _needs_screenshot(leak: Leak, kind: str) -> bool:
+    return kind == "pdf" and leak.kind in ("bank-card", "account")
+
+
+def _in_receipt(leak: Leak, kind: str) -> Finding:
+    finding = finding_of(leak)
+    if _needs_screenshot(leak, kind):
         return replace(finding, hint=_("请改附截图，把号码涂黑；数电发票也可以只附它的 XML"))
     return finding
 

@@ -17,6 +17,10 @@ MOVE_LIST = N_(
     "请运行 cunwu import --display 这个文件：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
     "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
 )
+MOVE_NAMED_LIST = N_(
+    "请运行 cunwu import --display {file} ：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
+    "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
+)
 
 # Every kind of leak: what it is, what to do. Its finding is called private-<kind>.
 KINDS: dict[str, Wording] = {

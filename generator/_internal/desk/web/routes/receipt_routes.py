@@ -42,7 +42,6 @@ from generator._internal.importer.receipts.read_invoices import with_invoices
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, key_of, origin_of
 from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
-from generator._internal.messages.findings.privacy_findings import IN_PICTURE
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
 from generator._internal.records.stored_files import stored_file
@@ -155,11 +154,7 @@ def attach(key: str) -> AnyResponse:
         return Response(page, mimetype="text/html")
     outcome = attach_offers(context, imported, table, row, files)
     if outcome.has_errors:
-        has_leak_in_picture = any(
-            finding.code.startswith("private-") and finding.hint == _(IN_PICTURE)
-            for finding in outcome.findings
-        )
-        page = _redaction_page(context, imported, table, row, files, outcome) if has_leak_in_picture else ""
+        page = _redaction_page(context, imported, table, row, files, outcome) if outcome.is_coverable else ""
         page = page or _page(context, imported, table, row.key, outcome, captions)
         return Response(page, 422, mimetype="text/html")
     return show_attached(context, imported, table, row, files, outcome)

@@ -8,6 +8,7 @@ from string import digits
 
 from generator._internal.formats.cells.grid import column_name
 from generator._internal.importer.account.cell_dispositions import CellSpan, Disposition
+from generator._internal.importer.cell_findings import SkippedKind
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -33,7 +34,9 @@ def with_stated_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: Sh
     if slug and (draft.slug == slug or _may_be_named(draft, slug, sheet)):
         named = _without_column_reminder(draft, stated)
         skipped = (
-            replace(one, why=_(_IN_TITLE), is_understood=True) if one.column in _columns(stated) else one
+            replace(one, why=_(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
+            if one.column in _columns(stated)
+            else one
             for one in draft.skipped
         )
         return replace(named, slug=slug, skipped=tuple(skipped))
@@ -58,7 +61,9 @@ def with_stated_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: Sh
 def with_scheme_columns(spans: Iterable[CellSpan], drafts: Sequence[ParsedTable]) -> Iterator[CellSpan]:
     """Yield the dispositions of a sheet's cells; those that gave a draft its scheme are understood."""
     why = _(_IN_TITLE)
-    columns = {(one.sheet, one.column) for draft in drafts for one in draft.skipped if one.why == why}
+    columns = {
+        (one.sheet, one.column) for draft in drafts for one in draft.skipped if one.kind is SkippedKind.SCHEME
+    }
     for span in spans:
         is_read = (
             span.disposition is Disposition.LEFT_OUT and (span.sheet, column_name(span.column)) in columns

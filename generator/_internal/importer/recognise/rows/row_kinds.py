@@ -12,8 +12,9 @@ from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import SIGNATURE, side_by_verb
 from generator._internal.importer.recognise.footers import is_footer
-from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
+
+_TOTAL_IN_WORDS = "合计（大写）"
 
 
 class RowKind(StrEnum):
@@ -104,7 +105,7 @@ def total_word(cells: Sequence[Cell]) -> str:
     if first is not None and first.kind is Kind.TEXT:
         words = normalise_label(first.text)
         if _AMOUNT_IN_WORDS.fullmatch(words):
-            return _("合计（大写）")
+            return _TOTAL_IN_WORDS
         # 付1-9月电费合计 is a payment.
         if _ANY_TOTAL.fullmatch(words) and not side_by_verb(words):
             return words
@@ -131,7 +132,7 @@ def shown_total(word: str) -> str:
         _TOTAL.fullmatch(word)
         or _CLOSING.fullmatch(word)
         or _PAGE_CARRY_OVER.fullmatch(word)
-        or word == _("合计（大写）")
+        or word == _TOTAL_IN_WORDS
     ):
         return word
     return next((kind for kind in ("小计", "合计", "总计", "共计") if kind in word), "")

@@ -12,11 +12,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-import click
-
-from generator._internal.commands.privacy.privacy_sweep import LEFT_OVER, forget_output, sweep_other_folders
-from generator._internal.commands.privacy.purge_lists import county_beside, holds_lists
-from generator._internal.commands.privacy.purge_proof import cells_with_value
 from generator._internal.config.settings import load_settings
 from generator._internal.git.purge.erased_history import site_refs
 from generator._internal.git.purge.purge_history import PurgeRefusedError
@@ -29,6 +24,10 @@ from generator._internal.git.ssh_signatures import find_signer
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.server.erasure.purge_lists import county_beside, holds_lists
+from generator._internal.server.erasure.purge_proof import cells_with_value
+from generator._internal.server.erasure.sweep import LEFT_OVER, forget_output, sweep_other_folders
+from generator._internal.system.console import Console
 
 # A code host keeps these for merge requests and pipelines, and lets nobody push them.
 _HOST_REF_PREFIXES = (
@@ -93,10 +92,10 @@ def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
             raise PurgeRefusedError(_("远端不会收这份清除记录：{problem}").format(problem=problem)) from None
 
 
-def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
+def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) -> bool:
     """Push the rewritten refs and print what the remote says; return whether all is clean and served."""
     if not reaches(root, "HEAD", remote.tracking):
-        click.echo(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"), err=True)
+        console.warn(_("没有推送：这里的提交和远端的有冲突。请重新克隆，在新的克隆里再清除一次"))
         return False
     others = {
         ref: git_text(root, "rev-parse", _local_ref(remote.name, ref))
@@ -105,9 +104,9 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
     }
     lease = f"--force-with-lease={remote.main}:{remote.refs[remote.main]}"
     has_arrived, output = _push(root, lease, remote.name, f"HEAD:{remote.main}")
-    click.echo(output, nl=False)
+    console.relay(output)
     if not has_arrived:
-        click.echo(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"), err=True)
+        console.warn(_("没有推送成，服务器和网站上还有。请照上面的提示改好，再运行一次同样的命令"))
         return False
     # After the main branch: a server checks the other refs from where they leave it.
     answers = {
@@ -118,37 +117,39 @@ def push_purge(root: Path, remote: PurgedRemote, record: str) -> bool:
     now = _remote_refs(root, remote.name)
     for ref, (is_taken, answer) in answers.items():
         if is_taken or ref in now or not now:
-            click.echo(answer, nl=False)
+            console.relay(answer)
         else:
             message = _(
                 "远端删去了清除以前的 {ref}，没有收改写以后的。"
                 "是等待审核的表，全县的填报台会自己补上或退回；别的，请原来推送的人重新做"
             )
-            click.echo(message.format(ref=ref))
+            console.say(message.format(ref=ref))
     stale = [ref for ref, old in remote.refs.items() if now.get(ref) == old != others.get(ref)]
     for ref in stale:
         message = _("远端的 {ref} 还是清除以前的：放网站的分支请用 cunwu publish --branch 换掉，别的请删去")
-        click.echo(message.format(ref=ref), err=True)
+        console.warn(message.format(ref=ref))
     # What is still stored here after the purge has been searched; of the rest nothing is known.
     unchecked = [
         ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode
     ]
     if unchecked:
         message = _("平台自己管的 {ref} 等 {count} 处改不了，里面可能还有：请托管平台删去")
-        click.echo(message.format(ref=unchecked[0], count=len(unchecked)), err=True)
+        console.warn(message.format(ref=unchecked[0], count=len(unchecked)))
     # A hook that runs after the push cannot fail it, so its output is the only sign.
-    return is_published(root, remote, record) and not (stale or unchecked) and LEFT_OVER not in output
+    return (
+        is_published(root, remote, record, console) and not (stale or unchecked) and LEFT_OVER not in output
+    )
 
 
-def has_no_old_site(root: Path) -> bool:
+def has_no_old_site(root: Path, console: Console) -> bool:
     """Return False, and say so, where a folder that this clone published to is from before a purge."""
-    problems = list(sweep_other_folders(county_beside(root) or root, None, []))
+    problems = list(sweep_other_folders(county_beside(root) or root, None, [], console))
     for problem in problems:
-        click.echo(_("没有清除干净：{problem}").format(problem=problem), err=True)
+        console.warn(_("没有清除干净：{problem}").format(problem=problem))
     return not problems
 
 
-def finish_here(root: Path, patterns: ValuePatterns) -> bool:
+def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
     """Delete this clone's pages and caches; return False, and say so, where a private list has the value."""
     try:
         private = load_settings(root, needs_private=False).private_content
@@ -165,28 +166,26 @@ def finish_here(root: Path, patterns: ValuePatterns) -> bool:
     ]
     for path in lists:
         message = _("名单 {path} 里也有，公示期内照样显示。不该有的，请在名单的仓库里再清除一次")
-        click.echo(message.format(path=patterns.removed_from_text(str(path))), err=True)
+        console.warn(message.format(path=patterns.removed_from_text(str(path))))
     return not lists
 
 
-def is_published(root: Path, remote: PurgedRemote, record: str) -> bool:
+def is_published(root: Path, remote: PurgedRemote, record: str, console: Console) -> bool:
     """Take over the log that the server committed; return whether it names the record, or there is none."""
     fetch(root, remote.name, [f"+{remote.main}:{remote.tracking}"], is_trusted=False)
     try_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
     county = county_beside(root) if holds_lists(root) else root
     if county is None:
-        click.echo(_("已推送；旁边没有县的仓库，没有看网站是不是已经换好"))
+        console.say(_("已推送；旁边没有县的仓库，没有看网站是不是已经换好"))
         return True
     if not (county / LOG).is_file():
-        click.echo(_("已推送"))
+        console.say(_("已推送"))
         return True
     log = (root / LOG).read_bytes() if county == root else _remote_log(county)
     if hashlib.sha256((root / record).read_bytes()).hexdigest().encode() in log:
-        click.echo(_("已推送；网站已经重新发布，公开日志记下了这次清除"))
+        console.say(_("已推送；网站已经重新发布，公开日志记下了这次清除"))
         return True
-    click.echo(
-        _("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流水线"), err=True
-    )
+    console.warn(_("已推送，但还没有看到重新发布：发布以前，网站上还有。请看上面的提示或平台的流水线"))
     return False
 
 

@@ -1,4 +1,4 @@
-"""Prints which pages a publication kept or withdrew, and the status of a rollback.
+"""Says which pages a publication kept or withdrew, and the status of a rollback.
 
 A village is "kept" when its previous pages stay online, because the new ones failed or a rollback still
 applies.

@@ -5,28 +5,26 @@ from __future__ import annotations
 import re
 import shutil
 import sys
-import threading
-import webbrowser
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from http.server import SimpleHTTPRequestHandler
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import click
-
-from generator._internal.commands.auditor.git_diff_driver import driver_commands
-from generator._internal.commands.clerk.county_desk import serve_county_desk
-from generator._internal.commands.clerk.server_link import link_to_server, serving
-from generator._internal.commands.common_options import china_now
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.config.settings import Settings, load_settings
 from generator._internal.desk.accounts.account import AccountRole, AccountState
 from generator._internal.desk.hosting.desk_clones import has_clones
+from generator._internal.desk.hosting.server_link import link_to_server, serving
 from generator._internal.desk.web.access_control import AccessControl, free_port
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.desk.web.county.supervisor_keys import new_key
+from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import commit_new_files, init_repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
@@ -42,6 +40,7 @@ from generator._internal.scaffold.create_repository import (
 from generator._internal.scaffold.engine_lock import requirement_for
 from generator._internal.scaffold.template_files import shipped_folder
 from generator._internal.server.desk_service import DeskPaths
+from generator._internal.system.console import Console
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
 PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)
@@ -58,8 +57,22 @@ _LOCK = "running.lock"
 _SETTINGS, _SAMPLE_LISTS = "site_config/county.yaml", "content_private/"
 
 
-def serve_demonstration(folder: Path, port: int, *, opens_browser: bool) -> None:
-    """Serve the demonstration in ``folder``, which is made the first time; raises SetupError."""
+@dataclass(frozen=True, slots=True)
+class Demonstration:
+    """Where the demonstration's desk is to be served from."""
+
+    root: Path
+    home: Path
+    port: int
+    address: str
+    site: Path
+
+
+@contextmanager
+def open_demonstration(
+    folder: Path, port: int, clock: Callable[[], datetime], console: Console
+) -> Iterator[Demonstration]:
+    """Serve the site of the demonstration in ``folder``, which is made the first time; raises SetupError."""
     if sys.platform == "win32":
         raise SetupError(_("演示要装一台服务器，Windows 上不能运行"))
     marker, paths, target = folder / _MARKER, DeskPaths(folder / "server/county.git"), folder / "www"
@@ -67,7 +80,7 @@ def serve_demonstration(folder: Path, port: int, *, opens_browser: bool) -> None
         raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
     port = free_port(port, ["127.0.0.1"])
     if not marker.is_file() or marker.read_bytes() != _COMPLETE:
-        click.echo(_("正在建立演示县，并发布它的网站；只有第一次要等……"))
+        console.say(_("正在建立演示县，并发布它的网站；只有第一次要等……"))
         if marker.is_file():
             shutil.rmtree(folder)
         write_repository_files(folder, {_MARKER: b""})
@@ -76,23 +89,23 @@ def serve_demonstration(folder: Path, port: int, *, opens_browser: bool) -> None
         _run("sync", paths.repository, "--root", folder / "county")
         marker.write_bytes(_COMPLETE)
     try:
-        with file_lock(folder / _LOCK, click.echo, seconds=0):
-            _move(folder / "county", paths, target, port)
-            _serve(paths, target, port, opens_browser=opens_browser)
+        with file_lock(folder / _LOCK, console.say, seconds=0):
+            _move(folder / "county", paths, target, port, console)
+            yield from _serve(paths, target, port, clock, console)
     except LockTimeoutError:
         raise SetupError(_("{folder} 里的演示已经在运行").format(folder=folder)) from None
 
 
-def _serve(paths: DeskPaths, target: Path, port: int, *, opens_browser: bool) -> None:
-    root, address = link_to_server(paths, paths.home, port), _address(port)
+def _serve(
+    paths: DeskPaths, target: Path, port: int, clock: Callable[[], datetime], console: Console
+) -> Iterator[Demonstration]:
+    root, address = link_to_server(paths, paths.home, port, console), _address(port)
     settings = _require_demonstration(root)
     with serving(urlsplit(settings.site_url).port or 0, partial(_SitePage, directory=str(target / CURRENT))):
-        _make_accounts(root, paths.home, address)
-        click.echo(_("公开的网站在 {address}").format(address=settings.site_url))
-        click.echo(_("演示账号在登录页上，点一下就进去；口令都是 {password}").format(password=PASSWORD))
-        if opens_browser:
-            threading.Timer(2, webbrowser.open, [f"{address}/"]).start()
-        serve_county_desk(root, paths.home, port, address, target, demo_password=PASSWORD)
+        _make_accounts(root, paths.home, address, clock)
+        console.say(_("公开的网站在 {address}").format(address=settings.site_url))
+        console.say(_("演示账号在登录页上，点一下就进去；口令都是 {password}").format(password=PASSWORD))
+        yield Demonstration(root, paths.home, port, address, target)
 
 
 class _SitePage(SimpleHTTPRequestHandler):
@@ -129,12 +142,12 @@ def _install(paths: DeskPaths, target: Path, port: int) -> None:
     )
 
 
-def _move(county: Path, paths: DeskPaths, target: Path, port: int) -> None:
+def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Console) -> None:
     """Publish the site beside a desk that has another port than before: its pages state their address."""
     if git_output(paths.repository, "config", "cunwu.deskport") == str(port):
         return
     _require_demonstration(county)
-    click.echo(_("端口换了，正在重新发布演示县的网站……"))
+    console.say(_("端口换了，正在重新发布演示县的网站……"))
     settings = county / _SETTINGS
     settings.write_bytes(_with_setting(settings.read_bytes(), "site_url", _site_url(port)))
     if git_output(county, "status", "--porcelain", _SETTINGS):
@@ -176,20 +189,16 @@ def _run(*words: str | int | Path) -> None:
         raise SetupError(_("演示没有建好：{problem}").format(problem=problem))
 
 
-def _make_accounts(root: Path, home_folder: Path, address: str) -> None:
+def _make_accounts(root: Path, home_folder: Path, address: str, clock: Callable[[], datetime]) -> None:
     """Give each role an account, named after it; one that a visitor has closed or reset opens again."""
     county_desk = CountyDesk.open(address, home_folder)
-    context = AppContext.open(root, home_folder, china_now, AccessControl(0), county_desk)
+    context = AppContext.open(root, home_folder, clock, AccessControl(0), county_desk)
     accounts = county_desk.accounts
     for role, place in _PLACES.items():
         existing = accounts.named(role)
         if existing and existing.state is AccountState.ACTIVE:
             continue
         invitation = (
-            accounts.reset(existing, china_now())
-            if existing
-            else accounts.invite(role, role, (place,), china_now())
+            accounts.reset(existing, clock()) if existing else accounts.invite(role, role, (place,), clock())
         )
-        accounts.accept(
-            invitation, PASSWORD, china_now(), signer=new_key(context, invitation.account, PASSWORD)
-        )
+        accounts.accept(invitation, PASSWORD, clock(), signer=new_key(context, invitation.account, PASSWORD))

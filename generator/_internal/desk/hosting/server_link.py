@@ -11,8 +11,6 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-import click
-
 from generator._internal.desk.accounts.database import FILE
 from generator._internal.desk.hosting.accounts_copy import exchange_accounts
 from generator._internal.desk.hosting.desk_clones import connect_clones, has_clones
@@ -22,22 +20,23 @@ from generator._internal.programs.desk_gate import IS_READY, NOT_YET
 from generator._internal.programs.run_program import run_program
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.server.web_server import notice_page
+from generator._internal.system.console import Console
 
 _WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
 _POLL_SECONDS, _COMPARE_SECONDS = 2, 60
 
 
-def link_to_server(paths: DeskPaths, home_folder: Path, port: int) -> Path:
+def link_to_server(paths: DeskPaths, home_folder: Path, port: int, console: Console) -> Path:
     """Return the desk's clone once there is one, and keep the server's copy of the accounts current."""
     root = paths.clone_in(home_folder)
     home_folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     if not has_clones(root) and _why_not_ready(paths):
-        _wait_for_records(paths, port)
+        _wait_for_records(paths, port, console)
     for note in connect_clones(paths, root):
-        click.echo(note, err=True)
+        console.warn(note)
     # Restored accounts are there before anybody signs in.
-    problem = _exchange(paths, home_folder, "")
-    threading.Thread(target=_keep_accounts, args=(paths, home_folder, problem), daemon=True).start()
+    problem = _exchange(paths, home_folder, "", console)
+    threading.Thread(target=_keep_accounts, args=(paths, home_folder, problem, console), daemon=True).start()
     return root
 
 
@@ -80,36 +79,36 @@ def _why_not_ready(paths: DeskPaths) -> str:
     return _("连不上服务器的仓库，继续等：{problem}").format(problem=problem)
 
 
-def _wait_for_records(paths: DeskPaths, port: int) -> None:
+def _wait_for_records(paths: DeskPaths, port: int, console: Console) -> None:
     said = ""
     with serving(port, _WaitingPage):
         while why := _why_not_ready(paths):
             if why != said:
-                click.echo(said := why)
+                console.say(said := why)
             time.sleep(_POLL_SECONDS)
 
 
-def _keep_accounts(paths: DeskPaths, home_folder: Path, problem: str) -> None:
+def _keep_accounts(paths: DeskPaths, home_folder: Path, problem: str, console: Console) -> None:
     seen, compared = _changed_at(home_folder), time.monotonic()
     while True:
         time.sleep(_POLL_SECONDS)
         changed = _changed_at(home_folder)
         if changed != seen or time.monotonic() - compared > _COMPARE_SECONDS:
             seen, compared = changed, time.monotonic()
-            problem = _exchange(paths, home_folder, problem)
+            problem = _exchange(paths, home_folder, problem, console)
 
 
 def _changed_at(home_folder: Path) -> list[int]:
     return [path.stat().st_mtime_ns for path in (home_folder / FILE, home_folder / "keys") if path.exists()]
 
 
-def _exchange(paths: DeskPaths, home_folder: Path, said: str) -> str:
+def _exchange(paths: DeskPaths, home_folder: Path, said: str, console: Console) -> str:
     """Exchange the accounts, and return the problem; one that was ``said`` before is not printed again."""
     try:
         if exchange_accounts(paths.gate_command(), home_folder):
-            click.echo(_("已经接过备份里的账号；各人要重新登录，没有用过的邀请要重发"))
+            console.say(_("已经接过备份里的账号；各人要重新登录，没有用过的邀请要重发"))
     except (SetupError, OSError, sqlite3.Error) as problem:
         if str(problem) != said:
-            click.echo(str(problem), err=True)
+            console.warn(str(problem))
         return str(problem)
     return ""

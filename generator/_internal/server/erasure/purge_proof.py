@@ -15,10 +15,7 @@ from datetime import date
 from functools import partial
 from pathlib import Path
 
-import click
-
 from generator._internal.checks.receipt_checks import read_with_receipts
-from generator._internal.commands.common_options import effective_date
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Piece
@@ -33,6 +30,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.system.console import Console
 from generator._internal.system.parallel_map import parallel_map
 
 _INLINE_TAG = re.compile(r"</?(?:a|b|i|u|s|em|strong|span|mark|small|code|br|wbr)\b[^<>]*>")
@@ -52,7 +50,9 @@ class Inspection:
     unseen: tuple[str, ...]
 
 
-def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = True) -> Inspection:
+def inspect_records(
+    root: Path, patterns: ValuePatterns, today: date, *, draws_pages: bool = True
+) -> Inspection:
     """Return what the working tree at ``root`` shows of the values, and what is wrong in its records."""
     paths = filter(None, (git_output(root, "ls-files", "-z") or "").split("\0"))
     locations = [place for path in paths for place in cells_with_value(root / path, path, patterns)]
@@ -65,7 +65,7 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
             config = load_config(root, needs_private=False)
             county = walk_county(config)
             findings += county.findings
-            day = effective_date(None, config.settings.as_of)
+            day = config.settings.as_of or today
             inspect_one = partial(
                 _inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(())
             )
@@ -87,32 +87,32 @@ def inspect_records(root: Path, patterns: ValuePatterns, *, draws_pages: bool = 
     return Inspection(tuple(map(redact, locations)), errors, tuple(map(redact, unseen)))
 
 
-def confirm_purge(root: Path, patterns: ValuePatterns, before: Inspection | None = None) -> bool:
-    """Print where a value is still shown, and the errors that are new since ``before``; return if none is."""
-    after = inspect_records(root, patterns)
+def confirm_purge(
+    root: Path, patterns: ValuePatterns, today: date, console: Console, before: Inspection | None = None
+) -> bool:
+    """Say where a value is still shown, and the errors that are new since ``before``; return if none is."""
+    after = inspect_records(root, patterns, today)
     broken = [text for key, text in after.errors.items() if before and key not in before.errors]
     reasons = (erasure.record.reason for erasure in read_erasures(root))
     is_in_reason = any(patterns.removed_from_text(reason) != reason for reason in reasons)
     is_author = _is_logged_author(root, patterns)
     if is_author:
-        click.echo(
-            _("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"), err=True
-        )
+        console.warn(_("没有清除干净：它是公开日志里的账号或密钥名称。日志不能改写，请以后换一个名称"))
     for location in after.places:
         message = _("没有清除干净：{place} 读起来还有，写法不同。请照文件里的写法再清除一次")
         if is_in_reason:
             message = _("没有清除干净：{place} 还有。以前一次清除的原因里写了它，那里的再清除也去不掉")
         elif is_author:
             message = _("没有清除干净：{place} 还有")
-        click.echo(message.format(place=location), err=True)
+        console.warn(message.format(place=location))
     for problem in broken:
         message = _("清除以后不合要求，会从网站上撤下：{problem}。请运行 cunwu check，改好再推送")
-        click.echo(message.format(problem=problem), err=True)
+        console.warn(message.format(problem=problem))
     for title in after.unseen:
         message = _("没能核对：{title}正在公示，这里没有这份名单。请在有名单的机器上再运行一次")
-        click.echo(message.format(title=title), err=True)
+        console.warn(message.format(title=title))
     if unread := after.errors.get(("", "", "")):
-        click.echo(_("生成不了网页，没能核对：{problem}").format(problem=unread), err=True)
+        console.warn(_("生成不了网页，没能核对：{problem}").format(problem=unread))
     return not (after.places or broken or after.unseen or unread or is_author)
 
 

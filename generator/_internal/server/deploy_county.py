@@ -6,9 +6,7 @@ look for the words in ``FORMER_SENTENCES``, so those must stay.
 
 from __future__ import annotations
 
-import gc
 import hashlib
-import os
 import shutil
 import sys
 from collections.abc import Iterator
@@ -16,15 +14,9 @@ from contextlib import contextmanager, redirect_stdout, suppress
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import Protocol
 
-import click
-
-from generator._internal.builder.config_cache import load_county
-from generator._internal.builder.workers.executors import ProcessPool
-from generator._internal.commands.county.build import build_and_report
-from generator._internal.commands.server.publish import publish_and_report
-from generator._internal.commands.server.publish_common import publish_options, say_waiting
-from generator._internal.formats.ocr.reader import use_models
+from generator._internal.builder.build_report import BuildReport
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
@@ -35,19 +27,18 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log
 from generator._internal.publish.log_file import commit_lines, push_lines
 from generator._internal.publish.releases.check_release import ReleaseProblems
-from generator._internal.publish.releases.publish_site import PublishResult
+from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import by_file, finding_lines
 from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
 from generator._internal.server.work_clone import WorkClone, require_own
+from generator._internal.system.console import Console
 from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.file_lock import file_lock
 
-# Output, and the program's own folders.
-NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")
 # Findings that a new copy of the pages repairs.
 _DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
 
@@ -78,16 +69,43 @@ class DeployResult:
     exit_code: int
 
 
+class Verbs(Protocol):
+    """The steps of a job that are verbs of their own; each prints its report."""
+
+    def fetch_receipts(self) -> None:
+        """Fetch the receipts that the records name."""
+
+    def check(self) -> None:
+        """Print the findings in the job's format."""
+
+    def scan(self, since: str) -> bool:
+        """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
+
+    def build(self, *, is_whole: bool) -> BuildReport:
+        """Build the site."""
+
+    def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
+        """Return the codes of the mismatches between ``site``, the log and the history."""
+
+    def publish(self, *, is_whole: bool) -> PublishResult | UnchangedSite | ReleaseProblems:
+        """Serve the built site."""
+
+    def withhold(self, site: Path) -> bool:
+        """Take the lists out of ``site``, and return whether that worked."""
+
+
 class _StepError(Exception):
     """A step has failed and printed the details; the message sums them up."""
 
 
-def deploy_county(job: DeployJob) -> DeployResult:
+def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResult:
     """Publish the county's commits and say how it goes; every failure, even a crash, is in the result."""
-    run = _Deployment(job)
+    run = _Deployment(job, verbs, console)
     with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
         clone = _open_clone(job)
-        with file_lock(clone.store / "cunwu.lock", say_waiting):
+        with file_lock(
+            clone.store / "cunwu.lock", lambda _process: console.warn(_("另一次发布正在进行，等它结束"))
+        ):
             _update_clone(job, clone)
             job.target.mkdir(parents=True, exist_ok=True)
             try:
@@ -122,17 +140,20 @@ def _update_clone(job: DeployJob, clone: WorkClone) -> None:
 class _Deployment:
     """One run of a job, and its outcome so far."""
 
-    def __init__(self, job: DeployJob) -> None:
-        self.job, self.outcome, self.exit_code = job, Outcome.STARTED, 0
+    def __init__(self, job: DeployJob, verbs: Verbs, console: Console) -> None:
+        self.job, self.verbs, self.console = job, verbs, console
+        self.outcome, self.exit_code = Outcome.STARTED, 0
 
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises _StepError only while the site is as it was."""
         job, has_cut_log = self.job, _has_cut_log(self.job.target)
         self._fetch_lists()
         for name in clone.restore_log(job.target):
-            _warn(_("仓库里的 {file} 和正在公开的不一样，已经照正在公开的补回来").format(file=name))
+            self.console.warn(
+                _("仓库里的 {file} 和正在公开的不一样，已经照正在公开的补回来").format(file=name)
+            )
         if has_cut_log:
-            _warn(_("正在公开的日志被截短了：请管理员查明原因"))
+            self.console.warn(_("正在公开的日志被截短了：请管理员查明原因"))
         examined = "" if job.is_pipeline or has_cut_log else clone.examined_commit(job.day)
         self._fetch_receipts(clone, examined)
         self._annotate()
@@ -158,18 +179,18 @@ class _Deployment:
     def step(self, failure: str, *, title: str = "") -> Iterator[None]:
         """Print any error of the block, and raise _StepError with ``failure`` in its place."""
         if title:
-            click.echo(f"== {title}")
+            self.console.say(f"== {title}")
         try:
             yield
         except (_StepError, BrokenPipeError):
             raise
         except Exception as error:
-            problem = error.format_message() if isinstance(error, click.UsageError) else problem_text(error)
+            problem = problem_text(error)
             if problem is None:
                 print_crash()
                 self.exit_code = CRASHED
                 raise _StepError(_("程序自己出了错，见上面")) from None
-            _warn(problem)
+            self.console.warn(problem)
             raise _StepError(failure) from None
 
     @contextmanager
@@ -184,7 +205,7 @@ class _Deployment:
         """Set a bad outcome, and the message and exit code that agree with it."""
         self.outcome = outcome
         message = _("已经发布，但{reason}") if outcome.is_served else _("没有发布，网站保持原样：{reason}")
-        _warn(message.format(reason=reason))
+        self.console.warn(message.format(reason=reason))
         if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
             self._fail()
 
@@ -199,7 +220,7 @@ class _Deployment:
             for notice in fetch_lists(
                 job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
             ):
-                _warn(notice)
+                self.console.warn(notice)
 
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
@@ -212,37 +233,30 @@ class _Deployment:
             state = hashlib.sha256(refs.stdout).hexdigest()
             is_known = examined and not job.is_night and state == clone.note("cunwu-receipts")
             if not is_known or clone.names_new_receipts(examined):
-                from generator._internal.commands.clerk.sync_county import fetch_receipts
-
-                fetch_receipts(job.root, job.lists_address, repairs=job.is_night)
+                self.verbs.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 
     def _annotate(self) -> None:
         """Print the findings for a code host to show beside their lines; elsewhere the build lists them."""
         if self.job.check_format != "text":
             with self.step(_("设置有误，见上面"), title=_("检查")):
-                from generator._internal.commands.county.check import check
-
-                _passes(check, "--root", self.job.root, "--format", self.job.check_format)
+                self.verbs.check()
 
     def _scan(self, examined: str) -> None:
         if examined and self.job.is_server:
             return
-        scope = [f"--range={examined}..HEAD"] if examined else [f"--exclude={name}" for name in NOT_SCANNED]
         with self.step(_("个人信息没有查完，见上面"), title=_("个人信息")), redirect_stdout(sys.stderr):
-            from generator._internal.commands.privacy.privacy import scan
-
-            if not _passes(scan, self.job.root, *scope):
+            if not self.verbs.scan(examined):
                 raise _StepError(_("有不该公开的个人信息，见上面"))
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("没有生成，见上面"), title=_("生成")):
-            report = build_and_report(self.job.root, ProcessPool(os.cpu_count() or 1), is_whole=is_whole)
+            report = self.verbs.build(is_whole=is_whole)
         if report.failures:
-            _warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
+            self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
             self.exit_code = CRASHED
         elif report.errors:
-            _warn(_("有错误的表先不公开，错在哪里见上面；其余照常发布"))
+            self.console.warn(_("有错误的表先不公开，错在哪里见上面；其余照常发布"))
 
     def _validate(self) -> None:
         """Print what Frictionless finds in the files changed since the last publication.
@@ -253,14 +267,14 @@ class _Deployment:
             from generator._internal.reports.frictionless_check import validate_unpublished
 
             for file, found in by_file(validate_unpublished(self.job.root)):
-                _warn("\n".join((file, *finding_lines(found, "", None))))
+                self.console.warn("\n".join((file, *finding_lines(found, "", None))))
 
     def _verify_history(self) -> None:
         if not (self.job.root / LOG).is_file():
             return
         with self.step(_("没有核对完，见上面"), title=_("核对")), redirect_stdout(sys.stderr):
             # A list that breaks its commitment is held back already; it must not keep a purged site online.
-            if self._mismatches(None, skips_lists=True):
+            if self.verbs.verify(None, skips_lists=True):
                 raise _StepError(_("公开日志和版本历史对不上，见上面"))
 
     def _switch(self) -> None:
@@ -281,20 +295,7 @@ class _Deployment:
             self._fail()
 
     def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
-        job = self.job
-        use_models(None)  # the build has read the pictures
-        gc.collect()  # or each worker would inherit what the build has left
-        config, county = load_county(job.root)
-        options = publish_options(
-            config,
-            job.key,
-            False,
-            tsa_url=job.tsa_url,
-            is_whole=is_whole,
-            only_changes=not is_whole,
-            county=county,
-        )
-        result = publish_and_report(config, job.target, options)
+        result = self.verbs.publish(is_whole=is_whole)
         if isinstance(result, ReleaseProblems):
             return result
         self.outcome = Outcome.PUBLISHED if isinstance(result, PublishResult) else Outcome.UNCHANGED
@@ -303,33 +304,25 @@ class _Deployment:
     def _verify_served(self, advice: str) -> bool:
         """Return whether every served file was sound; publish anew if some were damaged."""
         site = str(self.job.target / CURRENT)
-        mismatches = self._mismatches(site)
+        mismatches = self.verbs.verify(site)
         if not mismatches:
             return True
         # Publishing anew would end a rollback.
         if (mismatches & _DAMAGE or _has_cut_log(self.job.target)) and not _is_rolled_back(self.job):
             self._build(is_whole=True)
-            if not self._release(is_whole=True) and not self._mismatches(site):
-                _warn(_("服务器上有文件被改动或损坏（见上面），已经重新发布好：请管理员查明原因"))
+            if not self._release(is_whole=True) and not self.verbs.verify(site):
+                self.console.warn(_("服务器上有文件被改动或损坏（见上面），已经重新发布好：请管理员查明原因"))
                 if self.job.is_night:
                     self._fail()
                 return False
         self.note(Outcome.UNVERIFIED, advice)
         return False
 
-    def _mismatches(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
-        from generator._internal.commands.auditor.verify import verify_and_report
-
-        findings = verify_and_report(site, self.job.root, skips_lists=skips_lists)
-        return {finding.code for finding in findings if finding.is_error}
-
     def _withhold_lists(self) -> None:
         """Take the lists out of site/: a code host caches it, for others to read and beyond their display."""
         site, is_clean = self.job.root / "site", False
         with suppress(_StepError), self.step(""):
-            from generator._internal.commands.privacy.privacy_seal import withhold
-
-            is_clean = _passes(withhold, site, "--root", self.job.root)
+            is_clean = self.verbs.withhold(site)
         if not is_clean:
             shutil.rmtree(site, ignore_errors=True)
 
@@ -353,9 +346,9 @@ class _Deployment:
             state = _erasures_digest(job.root)
             if not state or (state == clone.note("cunwu-purges") and not job.is_night):
                 return
-            from generator._internal.commands.privacy.privacy_sweep import sweep
+            from generator._internal.server.erasure.sweep import sweep_county
 
-            if is_clean := _passes(sweep, job.target.absolute(), "--root", job.root):
+            if is_clean := sweep_county(job.root, job.target.resolve(), self.console):
                 clone.write_note("cunwu-purges", state)
         if not is_clean:
             self._fail()
@@ -384,17 +377,3 @@ def _has_cut_log(target: Path) -> bool:
 def _is_rolled_back(job: DeployJob) -> bool:
     last = read_log((job.root / LOG).read_bytes())[0][-1]
     return last.kind == LogKind.ROLLBACK or bool(manifest_in(current_release(job.target)).named(HELD))
-
-
-def _passes(command: click.Command, *words: str | Path) -> bool:
-    """Run a command in this process, and return whether it ends with 0."""
-    try:
-        with command.make_context(command.name, list(map(str, words))) as context:
-            command.invoke(context)
-    except SystemExit as end:
-        return not end.code
-    return True
-
-
-def _warn(message: str) -> None:
-    click.echo(message, err=True)

@@ -1,0 +1,181 @@
+"""Rebuilds a published site from its commit, and finds the differences."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import tempfile
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from enum import StrEnum
+from pathlib import Path
+
+from generator._internal.builder.build_county import AuditWithWorklist, BuildPaths, run_build
+from generator._internal.config.county_config import load_config
+from generator._internal.config.settings import Settings, load_settings
+from generator._internal.git.checkouts import worktree
+from generator._internal.git.git_log import is_shallow
+from generator._internal.git.queries import resolve_commit
+from generator._internal.git.remote.remotes import repository_root
+from generator._internal.git.run_git import outside_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.manifest import Manifest, ManifestError, read_manifest
+from generator._internal.model.receipt import stored_name
+from generator._internal.model.shown_records import NAME as SHOWN
+from generator._internal.model.shown_records import ShownVillage, read_shown
+from generator._internal.publish.private_pages import differs_by_lists, is_list_file
+from generator._internal.records.source_file import COMMITMENT_SUFFIX
+
+_DIGEST = re.compile("[0-9a-f]{64}")
+
+
+class MismatchKind(StrEnum):
+    """How a file of the rebuilt site differs from the published one."""
+
+    MISSING = "missing"
+    EXTRA = "extra"
+    DIFFERENT = "different"
+
+
+@dataclass(frozen=True, slots=True)
+class SiteMismatch:
+    """A file that is missing from the rebuilt site, exists only there, or differs."""
+
+    path: str
+    kind: MismatchKind
+
+
+@dataclass(frozen=True, slots=True)
+class Reproduction:
+    """How a site built as of ``day`` differs from the ``published`` one; some mismatches are ``by_lists``."""
+
+    published: Manifest
+    day: date
+    mismatches: list[SiteMismatch]
+    by_lists: list[SiteMismatch]
+
+
+def reproduce_site(
+    root: Path, commit: str, site: Path, *, audit_step: AuditWithWorklist, workers: int
+) -> Reproduction:
+    """Build ``commit`` as of the day in the manifest of ``site``, and compare; raises SetupError."""
+    published = _manifest_of(site)
+    if "as_of" not in published.facts:
+        raise SetupError(_("清单里没有判断日，不能重做"), file=MANIFEST)
+    day = date.fromisoformat(published.facts["as_of"])
+    repo_root = repository_root(root)
+    if repo_root is None:
+        raise outside_git(root)
+    _require_commit(repo_root, commit)
+    with (
+        tempfile.TemporaryDirectory() as temp_folder,
+        worktree(repo_root, commit, Path(temp_folder) / "county") as county,
+    ):
+        checkout = county / root.relative_to(repo_root)
+        _restore_private_files(
+            checkout, Path(temp_folder).resolve(), site, load_settings(root, needs_private=False)
+        )
+        paths = BuildPaths(
+            Path(temp_folder) / "site",
+            Path(temp_folder) / "site-audit",
+            Path(temp_folder) / "build" / "state",
+        )
+        report = run_build(checkout, paths, as_of=day, audit_step=audit_step, workers=workers)
+        if report.failures:
+            raise SetupError(_("{name} 没有生成，不能重做").format(name=report.failures[0].name))
+        mismatches = list(compare_sites(_files_of(site), _files_of(paths.site)))
+        lists = {item.name for item in load_config(checkout).catalogue.latest() if item.is_private}
+        by_lists = [
+            mismatch for mismatch in mismatches if _is_caused_by_list(mismatch, lists, site, paths.site)
+        ]
+    return Reproduction(published, day, mismatches, by_lists)
+
+
+def _require_commit(repo_root: Path, commit: str) -> None:
+    """Raise SetupError if the repository lacks the commit, with a hint for shallow clones."""
+    if resolve_commit(repo_root, commit) is not None:
+        return
+    problem = _("这个仓库里没有版本 {commit}").format(commit=commit)
+    if is_shallow(repo_root):
+        problem += _("：这份克隆只有最近一段历史，git fetch --unshallow 取回全部以后再试")
+    raise SetupError(problem)
+
+
+def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, current: Settings) -> None:
+    """Add to the checkout the files that are not in the public history.
+
+    Unexpired lists come from the private content folder of the ``current`` settings, if any. Receipts come
+    from ``site``, where they are named by their digest. It writes only below ``temp_folder``.
+    """
+    settings = load_settings(checkout, needs_private=False)
+    private, receipts = settings.private_content, settings.receipts
+    if private is not None and private.resolve().is_relative_to(temp_folder) and not private.exists():
+        if current.private_content is not None and current.private_content.is_dir():
+            shutil.copytree(current.private_content, private, ignore=shutil.ignore_patterns(".git"))
+        else:
+            private.mkdir(parents=True)
+    if receipts is None or not receipts.resolve().is_relative_to(temp_folder):
+        return
+    for path in _files_of(site):
+        name = path.rpartition("/")[2]
+        digest, _dot, kind = name.partition(".")
+        if "/receipts/" in path and _DIGEST.fullmatch(digest) and (site / path).is_file():
+            destination = receipts / stored_name(digest, kind)
+            destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes((site / path).read_bytes())
+
+
+def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebuilt: Path) -> bool:
+    """Return whether a mismatch is caused by a list of persons, which expires after its display."""
+    if is_list_file(mismatch.path, lists):
+        return True
+    if mismatch.kind == MismatchKind.DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
+        return _public_page_summaries(site / mismatch.path) == _public_page_summaries(rebuilt / mismatch.path)
+    return mismatch.kind == MismatchKind.DIFFERENT and differs_by_lists(
+        mismatch.path,
+        lists,
+        lambda path: (site / path).read_bytes(),
+        lambda path: (rebuilt / path).read_bytes(),
+    )
+
+
+def _public_page_summaries(path: Path) -> dict[str, str]:
+    """Return a village site's own summary of what it shows of each data file, except lists of persons."""
+    village = read_shown(path.read_bytes()) or ShownVillage("")
+    return {
+        record: text for record, text in village.records.items() if not record.endswith(COMMITMENT_SUFFIX)
+    }
+
+
+def _files_of(site: Path) -> Mapping[str, str]:
+    """Return the SHA-256 of every file by its path, as the manifests of ``site`` state them."""
+    site_manifest = _manifest_of(site)
+    files = dict(site_manifest.files)
+    for sub_manifest in site_manifest.parts:
+        files |= _read(site / sub_manifest, sub_manifest).files
+    return files
+
+
+def _manifest_of(site: Path) -> Manifest:
+    return _read(site / MANIFEST, MANIFEST)
+
+
+def _read(path: Path, display_path: str) -> Manifest:
+    try:
+        return read_manifest(path.read_bytes())
+    except (OSError, ManifestError):
+        raise SetupError(_("不是网站的清单，或被改动过"), file=display_path) from None
+
+
+def compare_sites(published: Mapping[str, str], anew: Mapping[str, str]) -> Iterator[SiteMismatch]:
+    """Yield where two sites differ, each given as the SHA-256 of its files by path, in order of path."""
+    for path in sorted({*published, *anew}):
+        if path not in anew:
+            yield SiteMismatch(path, MismatchKind.MISSING)
+        elif path not in published:
+            yield SiteMismatch(path, MismatchKind.EXTRA)
+        elif published[path] != anew[path]:
+            yield SiteMismatch(path, MismatchKind.DIFFERENT)

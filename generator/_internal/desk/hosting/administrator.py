@@ -1,0 +1,33 @@
+"""Invites an administrator from outside the desk."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.people import EVERYWHERE
+from generator._internal.desk.accounts.account import AccountError, AccountRole
+from generator._internal.desk.accounts.account_store import INVITATION_DAYS
+from generator._internal.desk.web.county.county_desk import CountyDesk
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+
+def invite_administrator(address: str, home_folder: Path, name: str, now: datetime) -> str:
+    """Return the sentence with a new invitation for the administrator ``name``; raises SetupError."""
+    county_desk = CountyDesk.open(address, home_folder)
+    accounts, existing = county_desk.accounts, county_desk.accounts.named(name)
+    if existing is not None and existing.role is not AccountRole.ADMINISTRATOR:
+        raise SetupError(_("「{name}」不是管理员，请换一个登录名").format(name=name))
+    try:
+        invitation = (
+            accounts.reset(existing, now)
+            if existing
+            else accounts.invite(name, AccountRole.ADMINISTRATOR, (EVERYWHERE,), now)
+        )
+    except AccountError as refused:
+        raise SetupError(str(refused)) from None
+    text = _("请管理员「{name}」在 {days} 天内打开这份邀请，只能用一次：{link}")
+    return text.format(
+        name=invitation.account.name, days=INVITATION_DAYS, link=county_desk.link_of(invitation)
+    )

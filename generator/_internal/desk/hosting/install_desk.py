@@ -1,0 +1,162 @@
+"""Sets up the county's desk on its server: its user, folders, services and part of nginx."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import shutil
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.git.run_git import run_git
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.server_user import (
+    ServerUser,
+    find_user,
+    give_folders,
+    make_service_user,
+    run_as,
+)
+from generator._internal.programs.server_version import installed_version
+from generator._internal.server.desk_service import DeskPaths, DeskService
+from generator._internal.server.server_setup import install_services, serve_by_nginx
+from generator._internal.server.server_state import read_state, server_key
+from generator._internal.server.web_server import (
+    DeskHost,
+    nginx_desk_config,
+)
+from generator._internal.system.atomic_write import write_atomic
+from generator._internal.system.console import Console
+
+# Read after cunwu.conf, so that unknown names get the public site.
+_NGINX_FILE = Path("/etc/nginx/conf.d/cunwu_desk.conf")
+_ACCOUNTS = "accounts.sqlite"
+
+
+@dataclass(frozen=True, slots=True)
+class DeskPlan:
+    """A desk to install; ``host`` is its part of the web server, None without a certificate."""
+
+    service: DeskService
+    administrator: str
+    host: DeskHost | None = None
+
+
+def require_own_folders(paths: DeskPaths, *, is_new: bool) -> None:
+    """Raise SetupError where a folder of the desk is a link, or holds somebody else's files."""
+    for folder, marker in ((paths.home, _ACCOUNTS), (paths.socket.parent, paths.socket.name)):
+        is_foreign = os.access(folder, os.R_OK) and any(folder.iterdir()) and not (folder / marker).exists()
+        if folder.is_symlink() or (is_foreign and is_new):
+            raise SetupError(_("{folder} 里有别的东西。请给一个空文件夹").format(folder=folder))
+
+
+def install_own_desk(plan: DeskPlan, now: datetime, console: Console) -> None:
+    """Set up a desk that runs as the present user."""
+    service, paths = plan.service, plan.service.paths
+    paths.home.mkdir(mode=0o700, exist_ok=True)
+    if paths.home.stat().st_uid != os.geteuid():
+        console.say(_("填报台归另一个用户，没有动；要更新它，请用 root 加 --user 再运行一次"))
+        return
+    for key, value in service.settings().items():
+        run_git(paths.repository, "config", f"cunwu.{key}", value)
+    console.say(_("注意：填报台和服务器是同一个用户，它读得到日志的密钥。正式使用，请用 root 加 --user 安装"))
+    console.say(_("运行填报台：{command}").format(command=shlex.join(service.command())))
+    if plan.host is not None:
+        path = paths.home / "nginx.conf"
+        write_atomic(path, nginx_desk_config(plan.host, installed_version("nginx")).encode())
+        console.say(_("填报台的 nginx 配置写在 {path}，请放进 nginx 的 conf.d").format(path=path))
+    if _needs_administrator(plan, "", console):
+        from generator._internal.desk.hosting.administrator import invite_administrator
+
+        console.say(invite_administrator(service.address, paths.home, plan.administrator, now))
+    _say_last_lines(plan, console)
+
+
+def install_separate_desk(plan: DeskPlan, server_user: str, console: Console, *, has_systemd: bool) -> None:
+    """As root, set up a desk with a user of its own, its services and its part of nginx."""
+    service, paths, owner = plan.service, plan.service.paths, find_user(server_user)
+    user = make_service_user(f"{server_user}-desk", paths.home)
+    paths.home.mkdir(mode=0o700, exist_ok=True)
+    if paths.home.stat().st_uid != user.uid:
+        give_folders(user, [paths.home])
+    paths.socket.parent.mkdir(exist_ok=True)
+    os.lchown(paths.socket.parent, owner.uid, user.gid)
+    paths.socket.parent.chmod(0o750)
+    _require_rights(user, service)
+    for key, value in service.settings().items():
+        if code := run_as(owner, ["git", "-C", str(paths.repository), "config", f"cunwu.{key}", value]):
+            raise SystemExit(code)
+    console.say(_("填报台由用户 {user} 运行，它读不到日志的密钥").format(user=user.name))
+    if _needs_administrator(plan, user.name, console) and (
+        code := run_as(user, service.invitation_command(plan.administrator))
+    ):
+        raise SystemExit(code)
+    if has_systemd:
+        install_services(Path("/etc"), service.units(owner.name, user.name))
+        console.say(_("填报台的服务已经装好，开机自己启动：{name}").format(name=service.name))
+    else:
+        console.say(_("这台机器上没有 systemd。请让下面两条命令一直运行："))
+        for name, command in ((owner.name, paths.listener_command()), (user.name, service.command())):
+            console.say(f"  {_command_line(command, name)}")
+    if plan.host is not None:
+        _install_host(plan.host, console, has_systemd=has_systemd)
+    _say_last_lines(plan, console)
+
+
+def _require_rights(user: ServerUser, service: DeskService) -> None:
+    """Raise SetupError unless the desk's user reaches its folders, and none of the server's keys."""
+    repository = service.paths.repository
+    for key in (server_key(repository), read_state(repository).key):
+        if run_as(user, ["test", "-r", str(key)]) == 0:
+            text = _("填报台的用户 {user} 读得到密钥 {path}，没有装填报台。请 chmod 600，再运行一次")
+            raise SetupError(text.format(user=user.name, path=key))
+    for folder in (service.paths.home, service.target):
+        if run_as(user, ["test", "-x", str(folder)]):
+            text = _("填报台的用户 {user} 进不了 {folder}。请给它和上面的文件夹 chmod o+x，再运行一次")
+            raise SetupError(text.format(user=user.name, folder=folder))
+
+
+def _needs_administrator(plan: DeskPlan, user: str, console: Console) -> bool:
+    """Return whether there are no accounts yet; else say where they are."""
+    paths = plan.service.paths
+    if (paths.home / _ACCOUNTS).exists():
+        command = _command_line(plan.service.invitation_command(plan.administrator), user)
+        console.say(
+            _("已有的账号没有动。管理员进不去了，这样再做一份邀请：{command}").format(command=command)
+        )
+        return False
+    if paths.accounts_copy.exists():
+        console.say(_("服务器上留有以前的账号，填报台打开时接过去"))
+        return False
+    return True
+
+
+def _command_line(command: Sequence[str], user: str) -> str:
+    """Return what to type; with a ``user``, what root types to run it as that user."""
+    runuser = (shutil.which("runuser") or "/usr/sbin/runuser", "-u", user, "--")
+    return f"cd / && {shlex.join((*runuser, *command))}" if user else shlex.join(command)
+
+
+def _install_host(host: DeskHost, console: Console, *, has_systemd: bool) -> None:
+    if not _NGINX_FILE.parent.is_dir():
+        raise SetupError(_("没有装 nginx；别的网站服务器用 cunwu server-config --desk"))
+    text = nginx_desk_config(host, installed_version("nginx"))
+    if not serve_by_nginx(_NGINX_FILE, text, has_systemd=has_systemd):
+        raise SetupError(
+            _("写好了 {path}，但 nginx 没有运行起来：请启动它，再运行一次").format(path=_NGINX_FILE)
+        )
+    console.say(_("nginx 已载入 {path}").format(path=_NGINX_FILE))
+
+
+def _say_last_lines(plan: DeskPlan, console: Console) -> None:
+    address = plan.service.address
+    if plan.host is None and address.startswith("https:"):
+        text = _(
+            "这次没有写填报台的 nginx 配置。还没有的，加 --desk-certificate 和 --desk-key 再运行一次，"
+            "或用 cunwu server-config --desk"
+        )
+        console.say(text)
+    console.say(_("服务器有了本县的记录，运行着的填报台就在 {address} 打开").format(address=f"{address}/"))

@@ -1,0 +1,207 @@
+"""Brings a backup onto a new server, and publishes once nothing that the old one showed is missing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+from typing import NoReturn
+
+from generator._internal.config.county_config import load_config
+from generator._internal.git.hooks.hook_templates import NIGHT
+from generator._internal.messages import _
+from generator._internal.model.finding import HaltError, SetupError
+from generator._internal.model.publication_log import CHINA, LogKind, read_log
+from generator._internal.programs.restic import Restic, ResticSnapshot
+from generator._internal.programs.run_program import run_program
+from generator._internal.publish.lacking_files import lacking_files
+from generator._internal.publish.log_file import LogFile
+from generator._internal.publish.releases.release_folders import current_release
+from generator._internal.server.backups.backup_state import (
+    continues,
+    erasure_tag,
+    restored_lines,
+    stored_log,
+    tip_of,
+)
+from generator._internal.server.backups.continue_log import (
+    lacks_purge,
+    later_lines,
+    lost_records,
+    settle_log,
+    stale_lists,
+)
+from generator._internal.server.backups.logged_state import (
+    changed_lists,
+    changed_set_up,
+    outdated_parts,
+    unproved_lists,
+)
+from generator._internal.server.backups.restore_backup import choose_snapshot, restore_backup
+from generator._internal.server.server_state import ServerState
+from generator._internal.system.console import Console
+from generator._internal.system.file_lock import file_lock
+
+
+@dataclass(frozen=True, slots=True)
+class RestoreJob:
+    """What to restore from, and what the operator vouches for; ``given_log`` may be newer than the backup."""
+
+    today: date
+    restic: Restic | None
+    snapshot: str
+    home_folder: Path | None
+    given_log: LogFile | None
+    no_newer_log: bool
+    lists_synced: bool
+    accepts_older: bool
+
+
+def restore_server(state: ServerState, job: RestoreJob, console: Console) -> int:
+    """Restore and publish, and return the exit code; raises HaltError while it is too early to publish."""
+    repository, given_log = state.repository, job.given_log
+    try:
+        with file_lock(repository / "cunwu.lock", lambda process: None):
+            newest = _restore(state, job.restic, job, console) if job.restic else None
+            _require_newest_log(state, given_log, newest, is_vouched=job.no_newer_log)
+            if not job.lists_synced:
+                _require_verifiable_lists(repository, given_log)
+            _require_last_published(repository, given_log, console, accepts_older=job.accepts_older)
+            settle_log(state, given_log or LogFile())
+    except HaltError:
+        raise
+    except SetupError as problem:
+        raise HaltError(_("没有恢复好：{problem}").format(problem=problem)) from None
+    if newest is not None and newest.tags["erasures"] != erasure_tag(state):
+        message = _("备份里还有后来清除的内容。恢复好以后运行 cunwu backup {folder}，就删去了")
+        console.say(message.format(folder=repository))
+    return _publish(state, job.today, console)
+
+
+def _restore(state: ServerState, restic: Restic, job: RestoreJob, console: Console) -> ResticSnapshot:
+    """Restore a backup and return the newest; nothing is written if ``given_log`` names a later purge."""
+    chosen, newest = choose_snapshot(restic, job.snapshot)
+    given_log = job.given_log
+    if given_log is not None and continues(given_log.log, chosen):
+        size = int(chosen.tags["log"].partition("-")[0])
+        if lacks_purge(state.repository, given_log.log, after=given_log.log[:size].count(b"\n")):
+            _stop_for_purge()
+    for notice in restore_backup(state, restic, chosen, job.home_folder, job.today):
+        console.say(notice)
+    console.say(
+        _("已取回北京时间 {moment} 的备份。这以后推送的记录、名单和票据不在里面，请各人再送一次").format(
+            moment=f"{chosen.moment.astimezone(CHINA):%Y-%m-%d %H:%M}"
+        )
+    )
+    return newest
+
+
+def _stop_for_purge() -> NoReturn:
+    raise HaltError(
+        _(
+            "还没有发布：公开日志里有一次清除，这里的历史是清除以前的。"
+            "请先从清除以后的克隆强制推送（git push --force），再运行一次这条命令"
+        )
+    )
+
+
+def _require_newest_log(
+    state: ServerState, given_log: LogFile | None, newest: ResticSnapshot | None, *, is_vouched: bool
+) -> None:
+    """Raise HaltError unless the newest log is at hand, with every record and purge that it names."""
+    repository = state.repository
+    if not tip_of(repository):
+        raise SetupError(_("仓库还是空的。请加 --from 和 --key，或先推送一份克隆"))
+    stored = stored_log(repository)
+    later = later_lines(stored, given_log) if given_log is not None else ()
+    log = given_log.log if given_log is not None and later else stored
+    if newest is not None and not continues(log, newest):
+        raise HaltError(_("还没有发布：最新的备份里的公开日志比这一份长。请用 --log 给出那么长的一份"))
+    # A copy that ends before ours says nothing about what came after.
+    if not is_vouched and (given_log is None or len(given_log.log) < len(stored)):
+        entries = read_log(stored)[0]
+        raise HaltError(
+            _(
+                "还没有发布：这里的公开日志到第 {number} 条（{moment}），旧服务器可能还公开过后面的，"
+                "另记一条就和别人留的对不上了。请向审计人员要、从各人的克隆或网站副本里找最新的 "
+                "disclosure-log.jsonl，加 --log 再运行一次；确实没有更新的，加 --no-newer-log"
+            ).format(
+                number=len(entries),
+                moment=f"{entries[-1].moment.astimezone(CHINA):%Y-%m-%d %H:%M}" if entries else "—",
+            )
+        )
+    if lacks_purge(repository, log, after=stored.count(b"\n")):
+        _stop_for_purge()
+    if problem := stale_lists(state.lists, log):
+        raise HaltError(_("还没有发布：{problem}；然后再运行一次这条命令").format(problem=problem))
+    if lost := lost_records(repository, later):
+        raise HaltError(
+            _("还没有发布：下面的记录公开过的版本不在这里。请从交它们的克隆或填报台推送，再运行一次这条命令")
+            + _listed(lost)
+        )
+
+
+def _require_verifiable_lists(repository: Path, given_log: LogFile | None) -> None:
+    """Raise HaltError where a list or a record might be published as it was before a later change."""
+    log = max(stored_log(repository), given_log.log if given_log else b"", key=len)
+    if unproved := unproved_lists(read_log(log)[0], restored_lines(repository, log)):
+        raise HaltError(
+            _(
+                "还没有发布：下面的是没有写承诺的名单，或后来撤下过，看不出这里的是不是最后公开的样子。"
+                "请交它们的人运行 cunwu sync（收下，先不发布），再加 --lists-synced 运行一次这条命令"
+            )
+            + _listed(unproved)
+        )
+
+
+def _require_last_published(
+    repository: Path, given_log: LogFile | None, console: Console, *, accepts_older: bool
+) -> None:
+    """Raise HaltError where a file or a setting is older here than the old server last showed it."""
+    entries, stored = read_log(given_log.log if given_log else b"")[0], stored_log(repository).count(b"\n")
+    outdated = list(outdated_parts(repository, entries, stored)) if len(entries) > stored else []
+    if outdated and accepts_older:
+        console.warn(_("下面的退回到以前的样子：") + _listed(outdated))
+    elif outdated:
+        raise HaltError(
+            _(
+                "还没有发布：下面的在旧服务器上改过、公开过，这里的还是改以前的。"
+                "请从改它们的克隆推送（收下，先不发布），再运行一次这条命令；找不回来了，加 --accept-older"
+            )
+            + _listed(outdated)
+        )
+
+
+def _listed(paths: Iterable[str]) -> str:
+    return "".join(f"\n  {path}" for path in paths)
+
+
+def _publish(state: ServerState, today: date, console: Console) -> int:
+    """Run the nightly publishing script, and report lists, receipts and settings that were not restored."""
+    entries = read_log(stored_log(state.repository))[0]
+    if entries and entries[-1].kind == LogKind.ROLLBACK:
+        console.warn(_("旧服务器停在退回以后的样子；退回用的网站不备份，现在发布的是最新的记录"))
+    done = run_program(["sh", str(state.repository / "hooks" / NIGHT), "--no-backup"])
+    console.relay((done.stdout + done.stderr).decode("utf-8", "replace"))
+    if done.returncode:
+        is_unpublished = done.returncode == 1 and current_release(state.target) is None
+        return 3 if is_unpublished else done.returncode
+    config = load_config(state.work, needs_private=False)
+    lacking = lacking_files(config, config.settings.as_of or today)
+    if lacking.lists:
+        console.warn(_("没有找回的名单，请交它们的人运行 cunwu sync：") + _listed(lacking.lists))
+    if lacking.receipts:
+        console.warn(_("这些记录的票据没有找回，请交它们的人运行 cunwu sync：") + _listed(lacking.receipts))
+    now = read_log(stored_log(state.repository))[0]
+    differing = changed_lists(entries, now)
+    if differing:
+        text = _("这些名单和旧服务器最后公开的不一样，请交它们的人核对，运行 cunwu sync：")
+        console.warn(text + _listed(differing))
+    if set_up := changed_set_up(entries, now):
+        text = _("这些设置和旧服务器最后公开的不一样，请改过它们的人核对，运行 cunwu sync：")
+        console.warn(text + _listed(set_up))
+    if lacking.lists or lacking.receipts or differing or set_up:
+        return 1
+    console.say(_("已恢复：公开日志接着第 {number} 条记，网页要的名单和票据都在").format(number=len(entries)))
+    return 0

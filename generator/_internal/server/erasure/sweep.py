@@ -1,0 +1,197 @@
+"""Removes erased data from the publishing server and its mirrors.
+
+An erasure is a purge or the deletion of a receipt, known by its digest in the publication log.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from generator._internal.builder.build_lock import build_lock
+from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.forget_purged import forget_purged
+from generator._internal.builder.write_output import require_own_output
+from generator._internal.config.county_config import load_config
+from generator._internal.config.settings import lists_folder
+from generator._internal.git.purge.erased_history import (
+    git_folder,
+    proved_records,
+    prune,
+    stale_refs,
+    stored_remains,
+    unseen_refs,
+)
+from generator._internal.git.purge.purge_record import record_digests
+from generator._internal.git.queries import find_top
+from generator._internal.git.remote.submission_refs import WAITING_FOLDER
+from generator._internal.git.run_git import git_output, run_git
+from generator._internal.history.county_erasures import county_erasures, purged_lists
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.publish.mirrors.known_mirrors import NOTE, is_before, known_mirrors, known_targets
+from generator._internal.publish.releases.release_folders import (
+    LOCK,
+    current_release,
+    log_line_number,
+    remove_older,
+)
+from generator._internal.publish.releases.village_trees import garbage_collect
+from generator._internal.server.copy_release import copy_release, mirror_targets, put_on_branch
+from generator._internal.system.console import Console
+from generator._internal.system.file_lock import file_lock
+
+LEFT_OVER = "[purge-left]"
+_MARKER_FILE = "cunwu-swept"
+
+
+def sweep_county(root: Path, target: Path, console: Console) -> bool:
+    """Remove everything from before the erasures of the county at ``root``; return whether nothing stays."""
+    problems: list[str] = []
+    if erasures := _erasures(root):
+        forget_output(root)
+        branches: list[str] = []
+        problems += _sweep_sites(root, target, erasures, branches, console)
+        problems += sweep_other_folders(root, target, branches, console)
+        # Erased lists and receipts are in the public repository only as pages on branches of built sites.
+        state = [*erasures, *branches] if branches else list(record_digests(root))
+        store = _bare_repository(root)
+        for top_folder in (root, *filter(None, [store])) if state else ():
+            problems += _sweep_repository(top_folder, state, console, is_server=store is not None)
+    lists = purged_lists(root, lists_folder(root))
+    if lists is not None and find_top(lists) == lists:
+        problems += _sweep_repository(lists, list(record_digests(lists)), console, is_server=False)
+    for problem in problems:
+        console.warn(_("没有清除干净：{problem}").format(problem=problem) + f" {LEFT_OVER}")
+    return not problems
+
+
+def _erasures(root: Path) -> list[str]:
+    return [note.digest for note in county_erasures(root, lists_folder(root))]
+
+
+def forget_output(root: Path) -> None:
+    """Delete the pages, caches and posters that the county at ``root`` made before its last erasure."""
+    paths = BuildPaths.below(root)
+    if paths.states.parent.is_dir() or paths.site.is_dir():
+        require_own_output(root, (paths.site, paths.audit, paths.states.parent))
+        with build_lock(paths.states):
+            forget_purged(root, paths, lists_folder(root))
+
+
+def sweep_other_folders(
+    root: Path, target: Path | None, branches: list[str], console: Console
+) -> Iterator[str]:
+    """Yield a message for each publishing folder other than ``target`` that still has purged data.
+
+    Such a folder is reported and not republished: each publication adds to the log, so a person must decide.
+    """
+    purges = _erasures(root)
+    for folder in known_targets(root) if purges else ():
+        if folder != target and is_before(folder, purges):
+            yield _old_folder_message(root, folder)
+        elif folder != target:
+            yield from _sweep_sites(root, folder, purges, branches, console)
+
+
+def _old_folder_message(root: Path, folder: Path) -> str:
+    return _(
+        "{folder} 里还是清除以前的网站。请在 {root} 里运行 cunwu build 和 "
+        "cunwu publish {folder} --push；不再用的，删去整个文件夹"
+    ).format(folder=folder, root=root)
+
+
+def _keep_only(target: Path, served: Path) -> None:
+    with file_lock(target / LOCK, lambda process: None):
+        remove_older(target, 1, log_line_number(served))
+        garbage_collect(target)
+
+
+def _sweep_sites(
+    root: Path, target: Path, purges: Sequence[str], branches: list[str], console: Console
+) -> Iterator[str]:
+    """Remove the releases from before the purges and renew the mirrors; yield what is left.
+
+    ``branches`` receives the branches that hold no site from before.
+    """
+    served = current_release(target)
+    if served is None:
+        return
+    lines = {entry.record: entry.number for entry in read_log((served / LOG).read_bytes())[0]}
+    if not lines.keys() >= set(purges):
+        _keep_only(target, served)
+        yield _("正在公开的还是清除以前的网站。请改好上面说的问题，马上再发布")
+        return
+    yield from _renew_mirrors(root, target, served, max(lines[purge] for purge in purges), branches, console)
+
+
+def _renew_mirrors(
+    root: Path, target: Path, served: Path, last: int, branches: list[str], console: Console
+) -> Iterator[str]:
+    """Copy ``served`` to each mirror that shows a log line before ``last``; yield those out of reach."""
+    for mirror, line in known_mirrors(target).items():
+        try:
+            if line < last and mirror.branch:
+                message = _("第 {number} 次公开").format(number=log_line_number(served))
+                put_on_branch(root, served, mirror.branch, mirror.remote, message, forgets=True)
+            elif line < last:
+                targets = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
+                copy_release(served, targets, load_config(root, needs_private=False), console)
+        except SetupError as problem:
+            yield _(
+                "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"
+                "已经撤掉的副本，从 {note} 里删去那一行"
+            ).format(name=mirror.name, problem=problem, note=target / NOTE)
+        else:
+            branches += [mirror.name] if mirror.branch else []
+
+
+def _bare_repository(root: Path) -> Path | None:
+    """Return the bare repository whose hooks publish from the working clone ``root``, or None."""
+    origin = git_output(root, "config", "--get", "remote.origin.url")
+    if not origin or not (root / origin).is_dir():
+        return None
+    work = git_output(root / origin, "config", "--get", "cunwu.work")
+    return root / origin if work and Path(work).resolve() == root.resolve() else None
+
+
+def _sweep_repository(
+    top_folder: Path, purges: Sequence[str], console: Console, *, is_server: bool
+) -> Iterator[str]:
+    """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
+
+    A server also deletes the branches and tags that lead to them. Elsewhere they are somebody's work.
+    """
+    folder, state = git_folder(top_folder), "\n".join(purges)
+    marker = folder / _MARKER_FILE
+    if marker.is_file() and marker.read_text("utf-8") == state:
+        return
+    records = proved_records(top_folder, "HEAD", "HEAD")
+    main = git_output(top_folder, "symbolic-ref", "--quiet", "HEAD")
+    # A submission that arrived while the purge ran may hold the value.
+    unseen = unseen_refs(top_folder, records, WAITING_FOLDER) if is_server and records else []
+    for ref in dict.fromkeys([*stale_refs(top_folder, stored_remains(top_folder, records)), *unseen]):
+        if ref != main and (is_server or ref.startswith("refs/remotes/")):
+            run_git(top_folder, "update-ref", "--no-deref", "-d", ref)
+            if folder == top_folder:
+                console.say(_("删去了 {ref}：它还连着清除以前的历史").format(ref=ref))
+    prune(top_folder)
+    if "CUNWU_NIGHT" not in os.environ:
+        # The last night's findings quote cells.
+        (folder / "cunwu-night.txt").unlink(missing_ok=True)
+    if any(record.removed for record in records):
+        from generator._internal.formats.ocr.reader import ocr_cache_folder
+
+        shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
+    remains = stored_remains(top_folder, records)
+    if any(not remains.isdisjoint(record.commits) for record in records):
+        yield _("{folder} 里还有清除以前的提交：请删去连着它们的分支和标签，再运行一次").format(
+            folder=top_folder
+        )
+        return
+    marker.write_text(state, "utf-8")
+    console.say(_("已删去清除以前的提交：{folder}").format(folder=top_folder))
