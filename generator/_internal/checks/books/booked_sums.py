@@ -12,7 +12,7 @@ from operator import attrgetter
 
 from generator._internal.checks.books.links import links_of, stated_cell
 from generator._internal.checks.books.rows import LedgerEntry
-from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum
+from generator._internal.checks.books.table_sums import DIVIDEND, READERS, RENT, Kind, TableSum, drawn_up
 from generator._internal.checks.books.things import UNSPECIFIED, Thing
 from generator._internal.checks.books.village_books import Books, months_between
 from generator._internal.checks.books.wording import are_alike
@@ -56,6 +56,9 @@ class BookedSum:
         if one.kind is RENT and 12 * (self.booked + total(self.pooled)) >= one.amount:
             # Rent that comes in parts may come in any month since it was let.
             since = min(since, max(one.start, one.row.day("开始日") or one.start))
+            # The next part may have come between the ledger's last day and the table's.
+            if any(entry.amount == self.missing for entry in (*self.entries, *self.pooled)):
+                until = max(until, drawn_up(books, one.row))
         is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
         return books.covers(since, until) and not is_broken
 

@@ -25,9 +25,18 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
         for at, one in enumerate(linked_sums(books, item)):
             if not one.entries or one.stated.row.number(one.stated.column) is None:
                 continue
-            is_short = one.missing and one.is_comparable(books) and booked_sums(books, item)[at].missing
+            is_short = (
+                one.missing and one.is_comparable(books) and not _is_made_up(booked_sums(books, item)[at])
+            )
             if is_short or _is_over(books, one):
                 yield from _reminders(one)
+
+
+def _is_made_up(one: BookedSum) -> bool:
+    """Return whether whole entries without a link give just what the linked ones leave open."""
+    return not one.missing and all(
+        share == entry.amount for entry, share in (one.guessed | one.pooled).items()
+    )
 
 
 def _is_over(books: Books, one: BookedSum) -> bool:

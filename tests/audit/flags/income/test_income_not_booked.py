@@ -6,6 +6,7 @@ import pytest
 
 from generator._internal.audit.flags.income.unbooked import IncomeNotBooked
 from generator._internal.site.village.period.table_warnings import public_warnings
+from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.registers import table
 from tests.support.flags.sums import decision, outcome, village
@@ -68,6 +69,14 @@ def test_three_months_of_ledger_can_lack_only_the_rent_of_their_time(cells, expe
     )
 
     assert outcome(IncomeNotBooked(), books) == [expected]
+
+
+def test_the_next_part_of_a_rent_may_be_in_a_month_that_is_not_yet_filed(tmp_path):
+    parts = (paid(2000, day=f"2026-0{month}-06") for month in (1, 4, 7))
+
+    assert outcome(IncomeNotBooked(), books_of(tmp_path, RENT | ledger(*parts, end="2026-09"))) == [
+        "note 2000"
+    ]
 
 
 def test_many_equal_rents_each_need_an_entry_of_their_own(tmp_path):
