@@ -47,12 +47,16 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     assert "不证明钱给了谁。<" in page.read_text("utf-8")
     assert "公开以后改过" not in page.read_text("utf-8")
     assert "qingshi/reconciled.csv" in (root / "disclosure-log.jsonl").read_text("utf-8")
+    shown = run("bank", "show", "--village", "qingshi", "--period", "2026-08")
+    match = next(line.split()[-1] for line in shown.splitlines() if " 已对上 " in line)
     run("verify", www / "current")
     run("diff", "HEAD~1", "HEAD")
     said += run("bank", "show", "--village", "qingshi", "--format", "html") + run("check")
     public = b"".join(tree(www).values()) + (said + git(root, "log", "-p")).encode()
     assert NUMBER.encode() not in public + b"".join(tree(root / "content_private").values())
     assert PERSON.encode() not in public
+    assert "不再记为" in run("bank", "pair", match, "--undo", "--village", "qingshi")
+    assert "余额相符" in run("bank", "pair", *match.split("+"), "--village", "qingshi")
     (root / "content_private/qingxi/qingshi/_bank").rename(tmp_path / "away")
     run("reproduce", commit, www / "current", "--workers", "1")
 

@@ -12,7 +12,7 @@ import pytest
 import xlwt
 
 from generator._internal.audit.bank.reconcile import reconciliations
-from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
+from generator._internal.audit.bank.sheets import sheets_of
 from generator._internal.audit.flags.evidence.bank_statements import (
     BankBalanceDiffers,
     OnlyAtBank,
@@ -20,15 +20,11 @@ from generator._internal.audit.flags.evidence.bank_statements import (
 )
 from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.checks.bank_marks.lines import BankError, Override
-from generator._internal.checks.bank_marks.standing_marks import reconciled_pages
-from generator._internal.checks.books.named_party import is_other_seller
-from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.model.flag import Flag
-from generator._internal.records.invoice_file import invoice_content
 from tests.support.bank import NUMBER, PERSON, export, export_rows, made_up
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import books_of, ledger, raised
-from tests.support.flags.officers import parties, roster
+from tests.support.flags.officers import parties
 
 ENTRIES = (
     "2026-01-03,收鱼塘承包费,发包收入,6000.00,",
@@ -292,9 +288,7 @@ def test_every_missing_or_invented_line_is_found_and_few_honest_ones_are_left(tm
 
     planted = Counter(truth.missing + truth.invented)
     assert planted and not planted - left
-    results = reconciliations(village.books())
-    asked = {x for r in results for one in r.questions for match, _why in one.doubts for x in match}
-    assert (left - planted).total() + len(asked) <= 0.02 * (len(truth.entries) + len(truth.moves))
+    assert (left - planted).total() <= 0.02 * (len(truth.entries) + len(truth.moves))
 
 
 def test_a_flagged_line_of_the_bank_is_not_taken_for_the_ledger_s_row_of_that_number(tmp_path):
@@ -302,37 +296,7 @@ def test_a_flagged_line_of_the_bank_is_not_taken_for_the_ledger_s_row_of_that_nu
     village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", "-4321.09", "取现")])))
 
     assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
-    assert "3 笔支出，共 4,662.40 元" in village_flags(village.books()).spot_check.sentence
-
-
-def test_an_open_line_is_a_flag_once_the_next_month_is_overdue_and_stays_one_if_only_explained(tmp_path):
-    village = Village(tmp_path, *ENTRIES, "2026-01-12,买水泥,工程建设,,800.00", end="2026-01")
-    moves = [*MOVES, ("2026-01-15", "-4321.09", f"取现 {PERSON}")]
-    (result,) = village.bring(export(export_rows(OPENING, moves)))
-
-    assert raised(OnlyAtBank(), village.books(date(2026, 2, 20))) == []
-    for rule, amount in ((OnlyAtBank(), Decimal("4321.09")), (OnlyInLedger(), 800)):
-        notes = rule.find(village.books(date(2026, 2, 20)))
-        assert [note.amount for note in notes if note.amount] == [amount]
-    assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
-    assert raised(OnlyInLedger(), village.books()) == ["finance/2026-01:5 800.00"]
-    assert PERSON not in repr(list(OnlyAtBank().find(village.books())))
-    for text, words in (
-        (NUMBER, "太短"),
-        (f"转到定期账户{NUMBER}", "不要写账号"),
-        (".", "太短"),
-        ("好好好好", "太短"),
-    ):
-        with pytest.raises(BankError, match=words):
-            village.explain(result.outstanding[0].reference, text)
-    for item in result.outstanding:
-        assert village.marked() == []
-        village.explain(item.reference)
-
-    assert raised(OnlyAtBank(), village.books()) == ["finance/2026-01:5 4321.09"]
-    assert (raised(OnlyInLedger(), village.books()), village.marked()) == ([], ["2026-01"])
-    [note] = (one for one in OnlyInLedger().find(village.books()) if one.amount)
-    assert note.amount == 800 and "第 5 行" in note.reason
+    assert "共 4,662.40 元" in village_flags(village.books()).spot_check.sentence
 
 
 @pytest.mark.parametrize(("day", "expected"), [("2026-02-03", []), ("2026-02-04", [48650])])
@@ -343,32 +307,6 @@ def test_income_that_reached_the_bank_thirty_days_late_is_noted(tmp_path, day, e
 
     notes = OnlyInLedger().find(village.books())
     assert [note.amount for note in notes if "才到银行" in note.reason] == expected
-
-
-def test_money_that_was_taken_and_put_back_is_named_though_explained(village):
-    rows = export_rows(OPENING, [*MOVES, ("2026-01-12", -900, "现金支取"), ("2026-01-25", 900, "存入")])
-    january, _february = village.bring(export(rows, "查询日期：2026-01-01 至 2026-02-28"))
-    for item in january.outstanding:
-        village.explain(item.reference)
-
-    [note] = OnlyAtBank().find(village.books())
-
-    assert note.amount == 900 and "2026-01-12" in note.reason and "2026-01-25" in note.reason
-
-
-@pytest.mark.parametrize(("back", "marked"), [(7, ["2026-01"]), (900, ["2026-01", "2026-02"])])
-def test_an_explanation_holds_for_its_month_unless_the_lines_cancel(village, back, marked):
-    moves = [("2026-01-12", -900, "现金支取"), ("2026-01-25", back, "存入")]
-    rows = export_rows(OPENING, [*MOVES, *moves])
-    january, _february = village.bring(export(rows, "查询日期：2026-01-01 至 2026-02-28"))
-
-    for item in january.outstanding:
-        village.explain(item.reference)
-    assert village.marked() == marked
-    for item in reconciliations(village.books())[1].outstanding:
-        village.explain(item.reference)
-
-    assert village.marked() == ["2026-01", "2026-02"]
 
 
 @pytest.mark.parametrize(
@@ -402,23 +340,6 @@ def test_a_correction_of_a_cheque_from_before_the_first_statement_takes_the_mark
     assert village.marked() == []
 
 
-@pytest.mark.parametrize(
-    ("later", "end", "words", "is_likely"),
-    [
-        ([], "2026-01", "下个月的账还没有公开", False),
-        ([], "2026-02", "也没有对得上的", False),
-        (["2026-02-09,补记挖机费,工程建设,,3000.00"], "2026-02", "可能就是它", True),
-    ],
-)
-def test_a_flag_says_of_the_next_month_s_ledger_only_what_is_known(tmp_path, later, end, words, is_likely):
-    village = Village(tmp_path, *ENTRIES, *later, end=end)
-    village.left([*MOVES, ("2026-01-24", -3000, "")])
-
-    (flag,) = (one for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag))
-
-    assert words in flag.message and flag.is_likely == is_likely
-
-
 def test_a_stored_statement_that_was_edited_is_not_believed(village, tmp_path):
     village.bring(export(ROWS))
     path = tmp_path / "content_private/dong/xi/_bank/2026-01--1.csv"
@@ -428,77 +349,7 @@ def test_a_stored_statement_that_was_edited_is_not_believed(village, tmp_path):
         reconciliations(village.books())
 
 
-WORKS, WAGES = "付示范建筑公司工程款,工程建设,,48650.00", "付保洁员工资,环境卫生,,9000.00"
-
-
-@pytest.mark.parametrize(
-    ("entries", "moves", "agrees"),
-    [
-        ([WORKS], [(-48650, "工程款@东山县示范建筑工程有限公司")], True),
-        ([WORKS], [(-48650, "工程款")], False),
-        ([WORKS], [(-48650, "转账@赵*芳")], False),
-        ([WORKS], [(-48650, f"转账@{NUMBER}/赵某")], False),
-        ([WORKS], [(-48650, f"转账@{NUMBER}/示范建筑公司")], True),
-        ([WORKS.replace("款", "款（从备用金列支）")], [(-48650, "现金支取@")], False),
-        (["现金存入银行,其他收入,900.00,"], [(900, "租金@顺风商贸有限公司")], False),
-        (["现金存入银行,其他收入,900.00,"], [(900, "现金存入")], True),
-        ([WORKS], [(-48650, "工程款@示范大酒店")], False),
-        ([WORKS], [(-18650, "工程款@示范建筑公司"), (-30000, "网银转账")], False),
-        ([WORKS], [(-18650, "工程款@示范建筑公司"), (-30000, "工程款")], False),
-        ([WORKS], [(-48650, "现金支取@")], False),
-        (["提取备用金,其他支出,,900.00"], [(-900, "现金支取@")], True),
-        (["提取备用金,其他支出,,900.00"], [(-900, "现金支取")], True),
-        (["提取备用金,其他支出,,900.00"], [(-900, "支取@xi村股份经济合作社")], True),
-        (["提取备用金,其他支出,,900.00"], [(-900, "转账@顺风商贸有限公司")], False),
-        (["提取备用金,其他支出,,900.00"], [(-900, "转账支取")], False),
-        (["付现金奖励,其他支出,,900.00"], [(-900, "转账")], True),
-        *(
-            ([WORKS], [(-48650, f"{word}@")], False)
-            for word in ("卡取", "折取", "ａｔｍ", "柜面提款", "CWD", "现付")
-        ),
-        (["购宏达建材有限公司水泥,工程建设,,900.00"], [(-900, "借款")], False),
-        (["付供电公司电费,水电费,,900.00"], [(-900, "@国网某省电力有限公司")], True),
-        ([WAGES], [(-2000, "代发工资@钱某"), (-2000, "代发工资@孙某"), (-5000, "代发工资")], True),
-        ([WAGES], [(-2000, "转钱某@钱某"), (-7000, "转孙某@孙某")], True),
-        ([WAGES], [(-2000, "代发工资@钱某"), (-2000, "代发工资@孙某"), (-5000, "网银转账")], False),
-        (["付绿化工程款,工程建设,,400.00", "冲销多收捐款,其他收入,400.00,"], [], False),
-        (["付绿化工程款,工程建设,,400.00", "冲销买水泥,工程建设,,-400.00"], [], False),
-        ([], [(-800, "转账"), (800, "退回@孙某")], False),
-        (
-            [WORKS, WORKS.replace("示范建筑", "宏远路桥")],
-            [(-48650, "工程款@宏远路桥公司"), (-48650, "工程款@示范建筑公司")],
-            True,
-        ),
-    ],
-)
-def test_equal_amounts_do_not_match_where_the_two_sides_say_different_things(
-    tmp_path, entries, moves, agrees
-):
-    village = Village(tmp_path, *ENTRIES, *(f"2026-01-14,{entry}" for entry in entries))
-
-    village.left([*MOVES, *(("2026-01-15", *move) for move in moves)])
-
-    flags = raised(OnlyAtBank(), village.books()) + raised(OnlyInLedger(), village.books())
-    assert (village.marked(), bool(flags)) == (["2026-01"] * agrees, not agrees)
-
-
-def test_the_sheet_says_why_an_equal_amount_was_not_matched(tmp_path):
-    village = Village(tmp_path, *ENTRIES, f"2026-01-14,{WORKS}")
-
-    (sheet,) = sheets_of(
-        village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, "")]))), ()
-    )
-
-    assert [item.state for item in sheet.items] == ["有金额相同的一笔，但银行的对方不是账上写的那一个"] * 2
-
-
-def test_the_flags_say_why_an_equal_amount_was_not_matched(tmp_path):
-    village = Village(tmp_path, *ENTRIES, f"2026-01-14,{WORKS}")
-
-    village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, "")])))
-
-    found = (one for rule in (OnlyAtBank(), OnlyInLedger()) for one in rule.find(village.books()))
-    assert ["但银行的对方不是" in one.message for one in found if isinstance(one, Flag)] == [True, True]
+WORKS = "付示范建筑公司工程款,工程建设,,48650.00"
 
 
 def test_a_statement_that_does_not_join_questions_the_mark_before_it_and_takes_it_away(village):
@@ -547,97 +398,23 @@ def test_a_statement_with_other_words_or_parties_is_another_and_can_replace_the_
         village.bring(second)
     (sheet,) = sheets_of(village.bring(second, Override.REPLACE), ())
 
-    assert village.marked() == []
-    assert (
-        sheet.verdict
-        == "没有对平：银行有 1 笔没有对上，共 48,650.00 元；账上有 1 笔没有对上，共 48,650.00 元。"
-    )
-
-
-@pytest.mark.parametrize(
-    "summary",
-    [
-        "购宏达建材有限公司水泥",
-        "宏达建材有限公司砂石款",
-        "付水泥款-宏达建材有限公司",
-        "付水泥款（宏达建材有限公司）",
-        "付9月水泥款给宏达公司",
-        "三组道路硬化宏达公司水泥款",
-        "付宏达建材水泥款",
-        "付水泥款（永兴砂石厂、宏达建材有限公司）",
-    ],
-)
-def test_a_firm_counts_wherever_a_summary_names_it(summary):
-    names = ("示范县宏达建材有限公司", "示范县醉仙楼酒店有限公司", "周某")
-
-    assert [is_other_seller(summary, "", name) for name in names] == [False, True, True]
-
-
-@pytest.mark.parametrize(
-    "summary",
-    [
-        "接待宏达公司考察餐费",
-        "付去宏达公司车费",
-        "茶叶加工厂电费",
-        "支付酒店住宿费",
-        "付修路建材款",
-        "宏达公司门口清淤",
-    ],
-)
-def test_a_firm_that_is_only_the_occasion_is_not_the_party(summary):
-    assert not is_other_seller(summary, "", "示范县顺风商贸有限公司")
-
-
-@pytest.mark.parametrize(
-    ("entry", "moves"),
-    [
-        (WORKS, [(-48650, "工程款@东山镇财政所")]),
-        (WORKS, [(-48650, "付示范建筑公司@")]),
-        (WORKS, [(-48650, "转账@示*建筑公司")]),
-        (WORKS, [(-48650, "转账@示范建材公司")]),
-        (WAGES, [(-9000, "转账@鑫源烟酒店")]),
-        ("付工程款（从备用金列支）,工程建设,,900.00", [(-900, "现金支取@")]),
-        ("提取备用金,其他支出,,900.00", [(-900, "备用金")]),
-        ("银行手续费,其他支出,,900.00", [(-900, "转账")]),
-        ("存款利息,利息,900.00,", [(900, "租金@顺风商贸有限公司")]),
-        ("", [(-800, "转账"), (800, "退回")]),
-    ],
-)
-def test_a_match_that_the_bank_does_not_bear_out_waits_for_one_confirmation(tmp_path, entry, moves):
-    village = Village(tmp_path, *ENTRIES, *[f"2026-01-14,{entry}"] * bool(entry))
-    (sheet,) = sheets_of(
-        village.bring(export(export_rows(OPENING, [*MOVES, *(("2026-01-15", *m) for m in moves)]))), ()
-    )
-
-    assert (sheet.verdict, village.marked()) == ("没有对平：1 处只有金额相同，还没有人确认。", [])
-    assert PERSON not in repr(sheet)
-    village.explain(sheet.questions[0].reference)
-    assert village.marked() == ["2026-01"]
+    assert sheet.verdict == "余额相符，1 个户名待核实。"
 
 
 @pytest.mark.parametrize(
     ("headings", "cells", "verdict"),
     [
-        (["收(付)方名称"], ["赵某"], "没有对上"),
-        (["付款人名称", "收款人名称"], ["xi村村民委员会", "赵某"], "没有对上"),
-        (["付款人名称", "收款人名称"], ["xi村村民委员会", "示范建筑公司"], "余额相符"),
-        (["摘要", "现转标志"], ["转账", "现"], "没有对上"),
-        (["Beneficiary"], ["赵某"], "还没有人确认"),
-        (["Beneficiary"], ["示范建筑有限公司"], "余额相符"),
+        (["收(付)方名称"], ["赵某"], "户名待核实"),
+        (["付款人名称", "收款人名称"], ["xi村村民委员会", "赵某"], "户名待核实"),
+        (["付款人名称", "收款人名称"], ["xi村村民委员会", "示范建筑公司"], "余额相符。"),
+        (["摘要", "现转标志"], ["转账", "现"], "户名待核实"),
     ],
 )
-def test_every_column_is_evidence_whatever_its_heading(tmp_path, headings, cells, verdict):
+def test_the_other_party_and_cash_are_read_under_their_usual_headings(tmp_path, headings, cells, verdict):
     village = Village(tmp_path, f"2026-01-25,{WORKS}")
     rows = [[*SIGNED[0], *headings], ["2026-01-25", -48650, OPENING - 48650, *cells]]
 
     assert verdict in sheets_of(village.bring(as_csv(rows)), ())[0].verdict
-
-
-def test_a_row_of_a_month_without_a_statement_is_only_a_likely_match(tmp_path):
-    village = Village(tmp_path, *ENTRIES, "2026-02-02,买水泥,工程建设,,800.00")
-
-    assert (village.left([*MOVES, ("2026-01-30", -800, "转账")]), village.marked()) == ([], [])
-    assert next(OnlyAtBank().find(village.books())).reason == "村集体有 1 个月没有对账单，没有比对：2026-02"
 
 
 def test_an_empty_account_is_missed_until_it_is_said_to_be_closed(village):
@@ -646,183 +423,12 @@ def test_an_empty_account_is_missed_until_it_is_said_to_be_closed(village):
     village.bring(empty, Override.NEW_ACCOUNT)
 
     sheet = sheets_of(reconciliations(village.books()), ())[1]
-    assert (sheet.verdict, village.marked()) == ("没有对平：还缺尾号 9999 的账户的对账单。", ["2026-01"])
-    village.explain(sheet.questions[0].reference, "一月底已销户")
-    assert village.marked() == ["2026-01", "2026-02"]
-
-
-def test_the_sheet_says_what_was_not_compared_and_a_later_payee_is_asked_about_at_once(tmp_path):
-    village = Village(tmp_path, *ENTRIES, end="2026-01")
-    (sheet,) = sheets_of(village.bring(export(ROWS)), ())
-    assert "末尾缺不缺" in sheet.notes[0]
-
-    village.name("2026-01-22,2750.00,示范建筑公司")
-
-    books = village.books(date(2026, 2, 2))
-    assert raised(OnlyAtBank(), books) == ["finance/2026-01:6 2750.00"]
-    assert "网页上却还写着" in next(OnlyAtBank().find(books)).reason
-
-
-FIRM = "示范县宏达建材有限公司"
-
-
-def paid(root, summary, payee, parties, receipt=""):
-    """Return a village that booked 9,000 yuan once, and its sheet; the bank paid ``parties`` alike."""
-    village = Village(root, f"2026-01-25,{summary},工程建设,,9000.00,,{receipt}", end="2026-01")
-    village.name(f"2026-01-25,9000.00,{payee}")
-    moves = [("2026-01-25", -9000 // len(parties), f"转账@{party}") for party in parties]
-    return village, sheets_of(village.bring(export(export_rows(OPENING, moves))), ())[0]
-
-
-@pytest.mark.parametrize(
-    ("summary", "payee", "parties"),
-    [
-        (f"付{FIRM}水泥款", "刘某", "刘某"),
-        (f"付{FIRM}劳务报酬", "刘某", "刘某"),
-        ("付永兴砂石厂砂石款", FIRM, FIRM),
-        ("付水泥款", FIRM, "邻水县宏达建材有限公司"),
-        ("付水泥款", FIRM, "示范县宏达建材经营部"),
-        ("付水泥款", FIRM, "示范县宏达建材厂"),
-        ("付水泥款", FIRM, "示范县宏达建材股份有限公司"),
-        ("付水泥款", FIRM, f"{FIRM}工会委员会"),
-        ("付水泥款", "宏达公司", f"{FIRM}邻水分公司"),
-        ("付水泥款", "宏达公司", "宏达鑫建材有限公司"),
-        ("付水泥款", "宏达建材有限公司", "新新宏达建材有限公司"),
-        ("付水泥款", "宏达（四川）建材有限公司", "宏达（重庆）建材有限公司"),
-        ("付工程款", "金龙建筑有限公司", "金龙建筑队"),
-        ("付工程款", "示范县华安建筑有限公司", "示范县华安建筑劳务有限公司"),
-        ("付租车费", "恒通汽车租赁公司", "示范县恒通汽车有限公司"),
-        ("付水泥款", "宏达建材", "宏达建材运输有限公司"),
-        ("付水泥款", "示范县宏达有限公司", FIRM),
-        ("付工程款", "示范县建筑工程公司", "示范县鑫源建筑工程公司"),
-        ("付材料款", "李某某", "李某某五金店"),
-        ("付水泥款（永兴砂石厂、宏达建材有限公司）", "", FIRM),
-        ("付征地补偿款", "孙某等12户", "孙某"),
-        ("付征地补偿款（十二户）", "孙某", "孙某"),
-        ("付征地补偿款（12户）", "", "孙某 钱某"),
-        ("发养老保险补贴（12人）", "孙某", "孙某"),
-        ("付务工费", "赵某、钱某、周某", "赵某"),
-        ("付赵某、周某务工费", "赵某", "赵某"),
-        ("发村干部报酬（5人）", "", "刘某"),
-        ("发村干部报酬", "鑫源烟酒店", "鑫源烟酒店"),
-        ("付务工费，见发放表", "刘某", "刘某"),
-        ("银行手续费", "刘某", "刘某"),
-    ],
-)
-def test_money_that_may_have_gone_to_another_earns_no_mark_unasked(tmp_path, summary, payee, parties):
-    assert paid(tmp_path, summary, payee, parties.split())[0].marked() == []
-
-
-@pytest.mark.parametrize(
-    ("summary", "payee", "parties", "is_shown"),
-    [
-        ("付宏达公司水泥款", "宏达建材", FIRM, True),
-        ("付水泥款", "示范宏达建材有限责任公司", FIRM, True),
-        ("付水泥款", FIRM, f"某某省{FIRM}", True),
-        ("付务工费（2人）", "赵某、钱某", "钱某 赵某", False),
-        ("接待 8 人餐费", "赵某（小吃摊）", "赵某", True),
-        ("付务工费（3人）", "赵某等3人", "钱某 赵某 周某", False),
-        ("付保险公司保费", "", "示范财产保险股份有限公司", False),
-        ("付水泥、石子款", "", "赵某", False),
-        ("付水泥款", "", "东山镇财政所", False),
-    ],
-)
-def test_an_honest_payment_is_marked_and_listed_unless_its_party_was_shown(
-    tmp_path, summary, payee, parties, is_shown
-):
-    village, sheet = paid(tmp_path, summary, payee, parties.split())
-
-    assert village.marked() == ["2026-01"]
-    for shown in ("".join(sheets_text("xi", [sheet])), sheets_html("xi", [sheet])):
-        assert ("1 处，共 9,000.00 元" in shown and summary in shown) != is_shown
-        assert "赵某" not in shown
-
-
-@pytest.mark.parametrize(("seller", "marked"), [(FIRM, ["2026-01"]), ("示范县宏达建材厂", [])])
-def test_an_attached_invoice_must_be_from_whom_the_bank_paid(tmp_path, seller, marked):
-    path = tmp_path / "content_private/dong/xi/_invoices/a.csv"
-    path.parent.mkdir(parents=True)
-    path.write_bytes(invoice_content({"a" * 64: (Invoice("1", seller=seller),)}))
-
-    assert paid(tmp_path, "付水泥款", FIRM, [FIRM], f"发票 sha256:{'a' * 64}")[0].marked() == marked
-
-
-def test_a_payment_that_is_the_total_of_a_pay_table_is_not_for_one_person(tmp_path):
-    village = Village(tmp_path, "2026-01-25,发报酬,其他支出,,9000.00", end="2026-01")
-    village.files["cadre_pay/2026Q1.csv"] = (
-        "编号,主体,岗位,人数,标准,计算单位,数量,发放金额,标准依据,备注\n"
-        "B01,村委会,主任,1,2000.00,月,3,6000.00,镇发 3 号,\n"
-        "B02,村委会,委员,1,1000.00,月,3,3000.00,镇发 3 号,\n"
+    assert (sheet.verdict, village.marked()) == (
+        "还缺尾号 9999 的账户的对账单，这个月不下结论。",
+        ["2026-01"],
     )
-
-    assert (village.left([("2026-01-25", -9000, "转账")]), village.marked()) == ([], [])
-
-
-def test_a_hidden_party_is_not_called_the_bank_and_the_mark_counts_what_was_explained(tmp_path):
-    village, sheet = paid(tmp_path, "付务工费", "赵某、钱某", ["赵某", "刘某"])
-    (line,) = sheet.questions[0].lines
-    assert line.count("个人，户名不显示") == 2 and "经手" not in line
-
-    village.explain(sheet.questions[0].reference)
-
-    assert [page.explained for page in reconciled_pages(village.books()).values()] == [1]
-
-
-def test_a_payment_that_the_bank_reversed_is_listed(village):
-    moves = [*MOVES, ("2026-01-12", -800, "转账"), ("2026-01-13", 800, "冲正")]
-
-    (sheet,) = sheets_of(village.bring(export(export_rows(OPENING, moves))), ())
-
-    assert "5 处，共 11,462.40 元" in sheet.unproved_text
-
-
-def test_flags_on_an_equal_amount_in_the_next_month_name_each_other(tmp_path):
-    village = Village(tmp_path, f"2026-01-28,{WORKS}")
-    moves = [("2026-02-02", -48650, "转账")]
-    village.bring(export(export_rows(OPENING, moves), "查询日期：2026-01-01 至 2026-02-28"), Override.WHOLE)
-
-    found = (one for rule in (OnlyAtBank(), OnlyInLedger()) for one in rule.find(village.books()))
-    at_bank, in_ledger = (one for one in found if isinstance(one, Flag))
-
-    assert "2026-01-28 有金额相同的一笔，但银行的对方不是" in at_bank.message
-    assert "2026-02-02 有金额相同的一笔，但银行的对方不是" in in_ledger.message
-    assert "也没有" not in in_ledger.message
-    assert len(at_bank.rows) == 2 and at_bank.rows == in_ledger.rows[::-1]
-
-
-@pytest.mark.parametrize(
-    ("rule", "payee", "party", "amount"),
-    [(OnlyAtBank, FIRM, "东山镇财政所", 9000), (OnlyInLedger, "", "赵某", None)],
-)
-def test_a_match_on_the_amount_alone_is_named_with_row_and_money(tmp_path, rule, payee, party, amount):
-    village, _sheet = paid(tmp_path, "付水泥款", payee, [party])
-
-    [note] = rule().find(village.books())
-
-    assert note.amount == amount and "第 3 行" in note.reason
-    assert note.amount or "9,000.00 元" in note.reason
-
-
-def test_money_that_went_out_and_came_back_is_named_though_it_is_called_a_reversal(village):
-    village.left([*MOVES, ("2026-01-12", -800, "转账"), ("2026-01-13", 800, "冲正")])
-
-    [note] = (one for one in OnlyAtBank().find(village.books()) if one.amount)
-
-    assert note.amount == 800 and "2026-01-12" in note.reason
-
-
-@pytest.mark.parametrize(("party", "is_said"), [("甲青松", True), (PERSON, False)])
-def test_a_bank_line_to_an_officers_name_says_so_without_the_name(village, party, is_said):
-    village.files |= roster()
-    moves = [*MOVES[:3], ("2026-01-23", -2750, f"转账@{party}"), ("2026-01-15", -4380, f"转账@{party}")]
-    village.bring(export(export_rows(OPENING, moves)))
-
-    found = list(OnlyAtBank().find(village.books()))
-
-    [flag] = (one for one in found if isinstance(one, Flag))
-    notes = [one.amount for one in found if not isinstance(one, Flag) and "村干部" in one.reason]
-    assert ("村干部" in flag.message, notes) == (is_said, [2750] if is_said else [])
-    assert party not in repr(found)
+    village.explain(*sheet.closable, "一月底已销户")
+    assert village.marked() == ["2026-01", "2026-02"]
 
 
 def test_a_stale_payee_of_october_casts_no_doubt_on_a_bank_line_of_january(tmp_path):
@@ -838,55 +444,7 @@ def only_at_bank(village, *moves) -> list[str]:
     return [one.message for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)]
 
 
-def test_unbooked_interest_and_fees_are_given_by_direction(village):
-    moves = ("2026-01-24", 900, "结息@"), ("2026-01-25", -870, "手续费@"), ("2026-01-26", -20, "手续费@")
-    (message,) = only_at_bank(village, *moves)
-
-    assert "收入 900.00 元" in message and "支出 890.00 元" in message and "1,790" not in message
-
-
-def test_an_unbooked_payment_and_an_unbooked_receipt_of_one_amount_mention_each_other(village):
-    paid, received = only_at_bank(village, ("2026-01-05", -20000, "转账"), ("2026-01-25", 20000, "转账"))
-
-    assert "2026-01-25" in paid and "2026-01-05" in received
-
-
 def test_unbooked_interest_and_fees_weigh_as_much_as_the_larger_direction(village):
     only_at_bank(village, ("2026-01-24", 900, "结息@"), ("2026-01-25", -870, "手续费@"))
 
     assert [one.amount for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)] == [900]
-
-
-def on_officers(village, moves) -> list[Decimal | None]:
-    village.files |= roster()
-    village.left(moves)
-    notes = [one for one in OnlyAtBank().find(village.books()) if not isinstance(one, Flag)]
-    assert "甲青松" not in repr(notes)
-    return [one.amount for one in notes if "村干部" in one.reason]
-
-
-def test_a_reversed_line_to_an_officers_name_says_so(village):
-    own = ("2026-01-12", -800, "转账@甲青松"), ("2026-01-13", 800, "冲正@甲青松")
-    others = ("2026-01-14", -70, "转账"), ("2026-01-15", 70, "冲正")
-
-    assert on_officers(village, [*MOVES, *own, *others]) == [800]
-
-
-@pytest.mark.parametrize(
-    ("entry", "amounts"), [("付保洁员工资,环境卫生", [3600]), ("付1月报酬,干部报酬", [])]
-)
-def test_anothers_wages_that_went_to_an_officers_name_say_so(tmp_path, entry, amounts):
-    village = Village(tmp_path, f"2026-01-10,{entry},,3600.00")
-
-    assert on_officers(village, [("2026-01-10", -3600, "工资@甲青松")]) == amounts
-
-
-def test_an_income_that_was_struck_out_later_is_not_said_to_have_reached_the_bank(tmp_path):
-    entries = "2026-01-10,收鱼塘款,其他收入,47060,", "2026-02-20,冲销1月10日鱼塘款,其他收入,-47060,"
-    village = Village(tmp_path, *entries, "2026-01-28,电费,水电费,,31", "2026-02-27,电费,水电费,,32")
-    moves = [("2026-01-28", -31, "电费@"), ("2026-02-27", -32, "电费@")]
-
-    results = village.bring(export(export_rows(OPENING, moves)), Override.WHOLE)
-
-    shown = "".join(sheets_text("xi", sheets_of(results, ())))
-    assert "2026-02-20 账上冲销，银行没有这一笔" in shown and "已对上" not in shown

@@ -45,13 +45,19 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
         page.get_by_role("link", name="银行对账").click()
     page.get_by_role("link", name="青石村").last.click()
     assert "记为已与银行对账" in bring(qingshi_export(county, "2026-07"))
+    page.locator(".bank-matched summary").click()
+    page.get_by_role("button", name="不是同一笔").first.click()
+    page.get_by_text("没有对平：").wait_for()
+    page.get_by_role("button", name="是同一笔", exact=True).click()
+    page.get_by_text("记为已与银行对账").wait_for()
     assert "已经交过" in bring(qingshi_export(county, "2026-07"))
     said = bring(qingshi_export(county, "2026-08", ("2026-08-14", "-36000.57", "现金支取")))
-    assert "1 笔没有对上，共 36,000.57 元" in said and "只凭金额和日期对上，" in said
+    assert "1 笔没有对上，共 36,000.57 元" in said
     assert cunwu("build", "--workers", "1", cwd=county).returncode == 0
     assert "36,000.57" in cunwu("flags", "--village", "qingshi", cwd=county).stdout
     pages = [county / f"site/qingshi/finance/2026-0{month}/index.html" for month in (7, 8)]
     assert ["已与银行对账" in path.read_text("utf-8") for path in pages] == [True, False]
+    page.get_by_text("写说明").click()
     page.fill("[name=text]", "转存定期，存单已核对")
     page.get_by_role("button", name="记下说明").click()
     page.get_by_role("link", name="打印这个月的调节表").click()
@@ -59,7 +65,8 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
 
     public = b"".join(tree(county / "site").values()) + (git(county, "log", "-p") + page.content()).encode()
     assert NUMBER.encode() not in public and PERSON.encode() not in public
-    assert "2026-08,村集体" in git(county, "show", "HEAD:content/qingxi/qingshi/reconciled.csv")
+    marks = git(county, "show", "HEAD:content/qingxi/qingshi/reconciled.csv")
+    assert "2026-07,村集体" in marks and "2026-08,村集体" not in marks
 
 
 def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records():

@@ -36,13 +36,13 @@ class Village:
 
     def left(self, moves):
         result = self.bring(export(export_rows(OPENING, moves)), Override.WHOLE, today=date(2027, 1, 1))[-1]
-        return sorted(item.line.amount for item in result.outstanding if item.is_open)
+        return sorted(item.line.amount for item in result.unmatched)
 
     def explain(self, reference, text="已核对银行回单"):
         return self.write(explain_line(self.books(), Explanation(reference, text, "审计", AS_OF)))
 
     def name(self, row):
-        path = self.root / "content_private/dong/xi/finance/2026-01.parties.csv"
+        path = self.root / f"content_private/dong/xi/finance/{row[:7]}.parties.csv"
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(f"日期,金额,对方\n{row}\n", encoding="utf-8")
 

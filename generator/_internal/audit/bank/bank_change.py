@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -15,15 +15,21 @@ from generator._internal.audit.bank.bank_files import (
     explanations_content,
     read_bank_files,
 )
-from generator._internal.audit.bank.marks import marks_content
-from generator._internal.audit.bank.reconcile import Reconciliation, reconcile, reconciliations
-from generator._internal.checks.bank_marks.lines import BankError
+from generator._internal.audit.bank.reconcile import reconcile, reconciliations
+from generator._internal.audit.bank.reconciliation import Reconciliation
+from generator._internal.audit.bank.references import JOINED, PARTED, names_of
+from generator._internal.checks.bank_marks.lines import BankError, surplus
+from generator._internal.checks.bank_marks.standing_marks import line_name
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.figures import money
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
-from generator._internal.messages import _
+from generator._internal.formats.csv_text import format_csv
+from generator._internal.messages import N_, _
 from generator._internal.privacy.detectors.detect_personal_data import detect_row
+from generator._internal.records.marks_file import HEADER, Mark, read_marks
 
 LONGEST_EXPLANATION, _FEWEST_LETTERS = 200, 4
+_UNKNOWN = N_("调节表里没有这个编号的一笔：可能已经对上，或账又改过，请重新看调节表")
 
 
 class BankChange(NamedTuple):
@@ -49,19 +55,72 @@ def change_with(books: Books, private: Mapping[str, bytes], today: date) -> Bank
         books, read_bank_files(replace(package, bank_files={**package.bank_files, **private}))
     )
     files: dict[Path, bytes | None] = {folder / name: content for name, content in private.items()}
-    marks = marks_content(results, package.marks, today)
+    marks = _marks_content(results, package.marks, today)
     if (marks or b"") != package.marks:
         files[books.config.settings.content / books.village.folder / BANK_MARKS] = marks
     return BankChange(files, results, results)
 
 
+def _marks_content(results: Iterable[Reconciliation], before: bytes, today: date) -> bytes | None:
+    """Return the record of the ``results`` that agree, None if none does; an unchanged mark keeps its day."""
+    known, marks = read_marks(before), []
+    for result in (result for result in results if result.agrees):
+        others = {x for match in result.matches for x in match if x.row} - {*result.ledger.lines}
+        later = " ".join(sorted(set(map(line_name, others))))
+        key, digest = (result.month.text, result.entity), result.ledger.digest
+        day = known[key].day if key in known and known[key].digest == digest else today
+        marks.append(Mark(*key, day, digest, later, len(result.vouched) + len(result.unmatched)))
+    return format_csv([HEADER, *marks]).encode() if marks else None
+
+
 def explain_line(books: Books, explanation: Explanation) -> BankChange:
-    """Return the change that puts an explanation on record; raises BankError. Earlier ones stay on file."""
-    reference = explanation.reference.strip().upper()
-    text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
+    """Return the change that explains a line or answers a question; raises BankError."""
     bank_folder(books)
-    if not reference or not _having(books.once(reconciliations), reference):
-        raise BankError(_("调节表里没有这个编号的一笔：可能已经对上，或账又改过，请重新看调节表"))
+    reference = explanation.reference.strip().upper().partition("-")[0]
+    for result in books.once(reconciliations) if reference else ():
+        asked = [x.reference for x in result.unmatched] + [x.reference for x in result.payees]
+        if reference in (*asked, *result.lacking.values()):
+            return _recorded(books, result, explanation._replace(reference=reference))
+    raise BankError(_(_UNKNOWN))
+
+
+def join_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
+    """Return the change that makes one match of unmatched lines; raises BankError unless they add up."""
+    names = set(_names(references))
+    for result in books.once(reconciliations):
+        lines = [item.line for item in result.unmatched if item.reference in names]
+        if len(lines) < len(names):
+            continue
+        if len({bool(line.row) for line in lines}) < 2:
+            raise BankError(_("账上和银行两边都要选，至少各一笔"))
+        if amount := abs(surplus(lines)):
+            raise BankError(_("两边差 {amount} 元，不能算同一笔").format(amount=money(amount)))
+        reference = JOINED.join(names_of(result.entity, lines))
+        return _recorded(books, result, Explanation(reference, _("是同一笔"), by, books.as_of))
+    raise BankError(_(_UNKNOWN))
+
+
+def part_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
+    """Return the change that undoes a match or the answer about a payee; raises BankError."""
+    names, results = _names(references), books.once(reconciliations)
+    seen = {line for result in results for line in result.ledger.lines}
+    for result in results:
+        if names in [(x.answer.reference.partition("-")[0],) for x in result.payees if x.answer]:
+            return _recorded(books, result, Explanation(names[0] + PARTED, _("撤回核实"), by, books.as_of))
+        for match in (x for x in result.matches if len(x) > 1 and names_of(result.entity, x) == names):
+            if any(line.row and line not in seen for line in match):
+                raise BankError(_("账上这一笔的月份还没有对账单，请先交来"))
+            return _recorded(books, result, Explanation(PARTED.join(names), _("不是同一笔"), by, books.as_of))
+    raise BankError(_(_UNKNOWN))
+
+
+def _names(references: Iterable[str]) -> tuple[str, ...]:
+    return tuple(sorted(" ".join(references).upper().replace(JOINED, " ").split()))
+
+
+def _recorded(books: Books, result: Reconciliation, explanation: Explanation) -> BankChange:
+    """Return the change that adds to what was said of ``result``; what was said earlier stays on file."""
+    text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
     if not text or not by or max(len(text), len(by)) > LONGEST_EXPLANATION:
         raise BankError(_("请写明原因和说明人的身份，不超过 {limit} 个字").format(limit=LONGEST_EXPLANATION))
     if len(set(filter(str.isalpha, text))) < _FEWEST_LETTERS:
@@ -69,14 +128,7 @@ def explain_line(books: Books, explanation: Explanation) -> BankChange:
     if LONG_NUMBER.search(f"{text}，{by}") or detect_row([("说明", text), ("身份", by)]):
         raise BankError(_("说明里不要写账号、证件号、电话这样的长号码和个人的情况；支票号只写后几位"))
     earlier = read_bank_files(books.package).explanations
-    content = explanations_content([*earlier, Explanation(reference, text, by, explanation.day)])
+    content = explanations_content([*earlier, explanation._replace(text=text, by=by)])
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)
-    return change._replace(concerned=_having(change.results, reference)[:1])
-
-
-def _having(results: list[Reconciliation], reference: str) -> list[Reconciliation]:
-    return [
-        result
-        for result in results
-        if reference in [x.reference for x in result.outstanding] + [x.reference for x in result.questions]
-    ]
+    own = [one for one in change.results if (one.entity, one.month) == (result.entity, result.month)]
+    return change._replace(concerned=own)

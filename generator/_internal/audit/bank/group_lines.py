@@ -13,19 +13,13 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate, combinations
 
-from generator._internal.audit.bank.contradictions import NEAR_DAYS, contradiction
-from generator._internal.audit.bank.pair_lines import Key, grouped
-from generator._internal.checks.bank_marks.lines import Line, LineKind, days_apart, total
+from generator._internal.audit.bank.pair_lines import NEAR_DAYS, Key, grouped
+from generator._internal.checks.bank_marks.lines import Line, LineKind, Match, days_apart, total
 from generator._internal.checks.books.wording import party_of, subject_of
 
 GROUP_DAYS = 5
 _FEW_LINES, _MOST_PICKED, _LONGEST_RUN = 12, 4, 12
 _CHANCE = Decimal("0.02")
-_Parts = tuple[Line, ...]
-
-
-def _cell(line: Line, role: str) -> str:
-    return line.row.role(role) if line.row else ""
 
 
 def _of_day(words: Key) -> Key:
@@ -38,10 +32,10 @@ def _of_month(words: Key) -> Key:
 
 # What makes lines one matter, the strongest first, and how many days they may lie from the other side's.
 BONDS: tuple[tuple[Key, int], ...] = (
-    (_of_day(lambda line: _cell(line, "voucher")), NEAR_DAYS),
+    (_of_day(lambda line: line.cell("voucher")), NEAR_DAYS),
     (_of_day(lambda line: party_of(line.party)), NEAR_DAYS),
     (_of_day(lambda line: subject_of(line.text)), NEAR_DAYS),
-    (_of_day(lambda line: _cell(line, "category")), GROUP_DAYS),
+    (_of_day(lambda line: line.cell("category")), GROUP_DAYS),
     (_of_day(lambda line: line.kind is not LineKind.FEE), GROUP_DAYS),
     (lambda line: line.day, GROUP_DAYS),
     (_of_month(lambda line: party_of(line.party)), NEAR_DAYS),
@@ -58,14 +52,9 @@ def sums_by(lines: Sequence[Line], bond: Key, days: int) -> Iterator[Line]:
                 yield Line(parts[-1].day, total(parts), parts[0].text, kind=kind, parts=tuple(parts))
 
 
-def step_of(amount: Decimal) -> Decimal:
-    """Return how round an amount is: 100 for 2300, 0.1 for 12.30."""
-    return Decimal(1).scaleb(int(amount.normalize().as_tuple().exponent))
-
-
-def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[_Parts]:
+def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[Match]:
     """Return each of ``wholes`` with the only few of ``lines`` (by day) that make it, unless by chance."""
-    claims: list[_Parts] = []
+    claims: list[Match] = []
     for is_income in (False, True):
         own = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
         days = [line.day for line in own]
@@ -82,16 +71,14 @@ def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[_Parts]
                 if parts and (_is_batch(parts) or count * _finest(parts) <= _CHANCE * abs(whole.amount)):
                     claims.append((whole, *parts))
     claimed = Counter(line for claim in claims for line in claim)
-    return [
-        claim for claim in claims if all(claimed[line] == 1 for line in claim) and not contradiction(claim)
-    ]
+    return [claim for claim in claims if all(claimed[line] == 1 for line in claim)]
 
 
-def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal, _Parts]]:
+def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
     """Return how many sums were tried, and the lines of each wanted one: none if several choices make it."""
-    count, found = 0, dict[Decimal, _Parts]()
+    count, found = 0, dict[Decimal, Match]()
 
-    def note(amount: Decimal, parts: _Parts) -> None:
+    def note(amount: Decimal, parts: Match) -> None:
         first = found.setdefault(amount, parts)
         if [(x.day, x.amount) for x in first] != [(x.day, x.amount) for x in parts]:
             found[amount] = ()
@@ -111,11 +98,12 @@ def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal
     return count, found
 
 
-def _finest(parts: _Parts) -> Decimal:
-    return min(step_of(line.amount) for line in parts)
+def _finest(parts: Match) -> Decimal:
+    """Return how round the least round amount is: 100 for 2300, 0.1 for 12.30."""
+    return min(Decimal(1).scaleb(int(x.amount.normalize().as_tuple().exponent)) for x in parts)
 
 
-def _is_batch(parts: _Parts) -> bool:
+def _is_batch(parts: Match) -> bool:
     """Return whether the lines, fees aside, have one day and one subject."""
     matters = {(line.day, subject_of(line.text)) for line in parts if line.kind is not LineKind.FEE}
     return len(matters) == 1 and all(subject for _day, subject in matters)

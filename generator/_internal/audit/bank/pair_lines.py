@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
-from generator._internal.audit.bank.contradictions import contradiction
 from generator._internal.checks.bank_marks.lines import Line, LineKind, days_apart
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.wording import are_alike
@@ -14,7 +13,7 @@ Pair = tuple[Line, Line]
 Key = Callable[[Line], Hashable]
 # Up to so many possible pairs are compared one by one.
 _FEW = 400
-FAR_DAYS = 62
+NEAR_DAYS, FAR_DAYS = 10, 62
 
 
 def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
@@ -26,11 +25,9 @@ def grouped(lines: Iterable[Line], key: Key) -> dict[Hashable, list[Line]]:
     return groups
 
 
-def nearest_equal(line: Line, lines: Iterable[Line]) -> Line | None:
-    """Return the other side's line that has the amount of ``line``, if one lies within two months."""
-    equal = (x for x in lines if x.amount == line.amount and bool(x.row) != bool(line.row))
-    found = min(equal, key=lambda x: days_apart(x, line), default=None)
-    return found if found and days_apart(found, line) <= FAR_DAYS else None
+def by_amount(line: Line) -> Hashable:
+    """Return the key of lines that have one amount and side."""
+    return line.amount
 
 
 def look_alike(first: Line, second: Line) -> bool:
@@ -46,32 +43,28 @@ def pairs_by(
     """Return pairs with equal keys, at most ``days`` apart: those that look alike first, then the nearest.
 
     Where equal amounts follow each other faster than the bank clears them, the nearest is the wrong one and
-    both ends are left over. With ``may_shift`` such lines are paired in turn. No pair contradicts itself.
+    both ends are left over. With ``may_shift`` such lines are paired in turn.
     """
     pairs, theirs = [], grouped(others, key)
     for name, left in grouped(ones, key).items():
         right = theirs.get(name, [])
         if len(left) == len(right) == 1:
-            pairs += _sound([(left[0], right[0])]) if days_apart(left[0], right[0]) <= days else []
+            pairs += [(left[0], right[0])] if days_apart(left[0], right[0]) <= days else []
         elif right:
             is_few = len(left) * len(right) <= _FEW
-            found = list(_likeliest(left, right, days)) if is_few else _sound(_nearest(left, right, days))
+            found = list((_likeliest if is_few else _nearest)(left, right, days))
             for reach in range(1, days + 1) if may_shift else ():
                 if len(found) < min(len(left), len(right)):
-                    found = max(found, _sound(_in_turn(left, right, reach)), key=len)
+                    found = max(found, list(_in_turn(left, right, reach)), key=len)
             pairs += found
     return pairs
-
-
-def _sound(pairs: Iterable[Pair]) -> list[Pair]:
-    return [pair for pair in pairs if not contradiction(pair)]
 
 
 def _likeliest(left: Sequence[Line], right: Sequence[Line], days: int) -> Iterator[Pair]:
     near = [(one, other) for one in left for other in right if days_apart(one, other) <= days]
     used: set[Line] = set()
     for pair in sorted(near, key=lambda pair: (not look_alike(*pair), days_apart(*pair))):
-        if used.isdisjoint(pair) and not contradiction(pair):
+        if used.isdisjoint(pair):
             used.update(pair)
             yield pair
 

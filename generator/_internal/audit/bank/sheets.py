@@ -1,34 +1,28 @@
-"""Puts a reconciliation into the usual form of a 银行存款余额调节表, as text and as a page to print.
+"""Puts a reconciliation into the form of a 银行存款余额调节表, with the ledger's lines beside the bank's.
 
-Of a bank's line it shows day, amount, kind, and the other party only if that is an organisation.
+Of the bank's words it shows only the kind of a line, and a party in full only if it is an organisation.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from decimal import Decimal
 from typing import NamedTuple
 
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.contradictions import contradiction
-from generator._internal.audit.bank.pair_lines import grouped, nearest_equal
-from generator._internal.audit.bank.questions import Question
-from generator._internal.audit.bank.reconcile import (
-    DROPPED_ROWS,
-    UNSURE_DIFFERENCE,
-    Outstanding,
-    Reconciliation,
-)
-from generator._internal.checks.bank_marks.lines import Line, LineKind, size_of, total
-from generator._internal.checks.books.named_party import is_firm, is_go_between
+from generator._internal.audit.bank.pair_lines import by_amount, pairs_by
+from generator._internal.audit.bank.reconciliation import Reconciliation
+from generator._internal.audit.bank.references import JOINED, names_of
+from generator._internal.checks.bank_marks.lines import Line, Match
+from generator._internal.checks.books.named_party import is_business, is_go_between
 from generator._internal.checks.figures import money
 from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.table import ZERO
 from generator._internal.privacy.detectors.named_facts import masked_text
 from generator._internal.records.marks_file import Mark
 from generator._internal.reports.report_html import render_report
 from generator._internal.system.lazy_regex import lazy_regex
 
-_ORGANISATION = lazy_regex("[^ ,，、]+(?:公司|合作社|局|政府|财政所|供电所|委员会|银行|信用社|联社)")
+_ORGANISATION = lazy_regex("[^ ,，、]+(?:公司|合作社|局|政府|供电所|委员会|联社)")
 # By whether only the ledger has it, and whether it came in.
 _SIDES = {
     (False, True): N_("银行已收，账上未收"),
@@ -38,47 +32,34 @@ _SIDES = {
 }
 
 
-class SheetItem(NamedTuple):
-    """One outstanding line in words; one with a ``reference`` can be explained."""
+class SheetRow(NamedTuple):
+    """The ledger's lines beside the bank's, each as day, amount, words and party."""
 
-    side: str
-    day: str
-    amount: str
-    what: str
+    book: Sequence[tuple[str, str, str, str]]
+    bank: Sequence[tuple[str, str, str, str]]
     state: str
-    reference: str
-    is_open: bool
-
-
-class SheetQuestion(NamedTuple):
-    """A question in words, with the ``lines`` that it is about; it is open while it has no ``answer``."""
-
-    text: str
-    lines: Sequence[str]
-    answer: str
     reference: str
 
 
 class Sheet(NamedTuple):
     """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
 
-    ``notes`` say what was not compared; ``unproved`` are the matches that rest on amount and day alone.
+    ``tables`` have a kind, a title and rows. It ``is_waiting`` if it only lacks what is still to come.
+    ``closable`` are the questions about accounts that may have been closed, by reference.
     """
 
     entity: str
     month: str
     title: str
     basis: str
-    rows: Sequence[tuple[str, str, str, str]]
-    difference: str
-    items: Sequence[SheetItem]
+    rows: Sequence[tuple[str, ...]]
     verdict: str
     agrees: bool
+    is_waiting: bool
     is_marked: bool
-    questions: Sequence[SheetQuestion]
     notes: Sequence[str]
-    unproved_text: str
-    unproved: Sequence[str]
+    closable: dict[str, str]
+    tables: Sequence[tuple[str, str, Sequence[SheetRow]]]
 
 
 def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[Sheet]:
@@ -88,123 +69,136 @@ def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[
 
 
 def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
-    def column(label: str, balance: Decimal, *, in_ledger: bool) -> Iterator[tuple[str, str]]:
-        lines = result.only(in_ledger=in_ledger)
-        yield label, money(balance)
-        for is_income, form in ((True, _("加：{what}")), (False, _("减：{what}"))):
-            amount = total([line for line in lines if (line.amount > 0) == is_income])
-            yield form.format(what=_(_SIDES[in_ledger, is_income])), money(abs(amount))
-        yield _("调节后余额"), money(balance + total(lines))
-
-    book = column(_("账面余额"), result.ledger.closing, in_ledger=False)
-    bank = column(_("银行对账单余额"), result.bank_balance, in_ledger=True)
     basis = _("{accounts}；银行 {bank} 笔，账上 {book} 笔；截至 {day}；单位：元").format(
         accounts=_("、").join(statement.account.title for statement in result.statements),
         bank=sum(len(statement.lines) for statement in result.statements),
         book=len(result.ledger.lines),
         day=result.month.end,
     )
-    left = grouped((x.line for x in result.outstanding if not x.later), lambda line: line.amount)
-    sizes = {match: size_of(match) for match in result.unproved}
-    unproved = sorted(sizes, key=lambda match: (-sizes[match], match[0].day))
-    unproved_text = _("有 {count} 处，共 {amount} 元，只凭金额和日期对上，没有证实钱给了谁、从谁来。").format(
-        count=len(unproved), amount=money(sum(sizes.values(), Decimal(0)))
-    )
+    notes, faults = [], list(_faults(result))
+    if mark and not result.agrees:
+        notes.append(_("网页上还写着「已与银行对账」，重新对账以后才会撤下。"))
+    if result.is_last and any(statement.has_open_end for statement in result.statements):
+        notes.append(_("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。"))
+    closed = _("{account}已经销户或那时还没有开户的，写一次说明即可。")
     return Sheet(
         result.entity,
         result.month.text,
         f"{result.month.title} {translate_term(result.entity)}".strip(),
         basis,
-        [(*left, *right) for left, right in zip(book, bank, strict=True)],
-        money(result.difference),
-        [
-            _item(item, nearest_equal(item.line, left.get(item.line.amount, ())))
-            for item in result.outstanding
-        ],
-        _verdict(result, mark),
+        [] if result.lacking else list(_figures(result)),
+        _verdict(result, faults, mark),
         result.agrees,
+        bool(result.lacking) or not (result.agrees or faults),
         mark is not None,
-        list(map(_question, result.questions)),
-        list(_notes(result, mark)),
-        unproved_text if unproved else "",
-        list(map(_match, unproved)),
+        notes,
+        {name: closed.format(account=account.title) for account, name in result.lacking.items() if name},
+        [table for table in _tables(result) if table[-1]],
     )
 
 
-def _match(match: Sequence[Line]) -> str:
-    def what(line: Line) -> str:
-        if line.row:
-            return _what(line)
-        hidden = (
-            _("单位或商户，户名不显示")
-            if is_firm(line.party) or is_go_between(line.party)
-            else _("可能是个人，户名不显示")
+def _figures(result: Reconciliation) -> Iterator[tuple[str, ...]]:
+    balances = [result.ledger.closing, result.bank_balance]
+    yield _("账面余额"), money(balances[0]), _("银行对账单余额"), money(balances[1])
+    for is_income, form in ((True, _("加：{what}")), (False, _("减：{what}"))):
+        own, cells = (
+            [x for x in result.outstanding if (x.amount > 0) == is_income and not x.is_struck_out],
+            [],
         )
-        party = "" if _ORGANISATION.fullmatch(line.party) else hidden if line.party else _("没有给出对方")
-        return _("对账单：{what}").format(what=f"{_what(line)} {party}".strip())
-
-    return " / ".join(f"{x.day} {money(x.amount)} {what(x)}" for x in match)
-
-
-def _question(question: Question) -> SheetQuestion:
-    if question.account is not None:
-        text = _("{account}没有这个月的对账单。请交来；已经销户或那时还没有开户的，写一次说明即可。")
-        text = text.format(account=question.account.title)
-    else:
-        text = _(
-            "下面 {count} 处，共 {amount} 元，只有金额相同。请对照银行回单，都没有错的，写一条说明确认。"
-        )
-        amount = sum((size_of(match) for match, _why in question.doubts), Decimal(0))
-        text = text.format(count=len(question.doubts), amount=money(amount))
-    lines = [
-        _("{row}：{request}").format(row=_(why), request=_match(match)) for match, why in question.doubts
-    ]
-    return SheetQuestion(text, lines, _said(question.explanation), question.reference)
+        for in_ledger in (False, True):
+            amount = sum((x.amount for x in own if bool(x.line.row) == in_ledger), ZERO)
+            balances[in_ledger] += amount
+            cells += [form.format(what=_(_SIDES[in_ledger, is_income])), money(abs(amount))]
+        yield tuple(cells)
+    if struck := sum((x.amount for x in result.outstanding if x.is_struck_out), ZERO):
+        balances[0] -= struck
+        yield _("账上后来冲销、更正的"), money(-struck), "", ""
+    # Whatever is left over makes the two sides equal, so their sum would prove nothing.
+    book, bank = (_("待查") if result.open_items or result.gap else money(x) for x in balances)
+    yield _("调节后余额"), book, _("调节后余额"), bank
 
 
-def _notes(result: Reconciliation, mark: Mark | None) -> Iterator[str]:
-    if mark is not None and not result.agrees:
-        yield _("网页上还写着「已与银行对账」，重新对账以后才会撤下。")
-    if result.is_difference_unsure:
-        yield _(UNSURE_DIFFERENCE)
-    if result.follows_gap:
-        yield _(DROPPED_ROWS)
-    if result.has_open_end:
-        yield _("对账单没有期末余额、合计或笔数；末尾缺不缺，要等下个月的对账单接上才知道。")
-
-
-def _verdict(result: Reconciliation, mark: Mark | None) -> str:
-    if result.agrees:
-        if mark is None:
-            return _("每一笔都对上或有说明，调节后余额相符；还没有记为已与银行对账。")
-        return _("每一笔都对上或有说明，调节后余额相符；{day} 记为已与银行对账。").format(day=mark.day)
-    reasons = [_("还缺{account}的对账单").format(account=account.title) for account in result.lacking]
+def _faults(result: Reconciliation) -> Iterator[str]:
+    lines = [item.line for item in result.open_items]
     for in_ledger, side in ((False, _("银行有 {what}")), (True, _("账上有 {what}"))):
-        unmatched = [x.line for x in result.outstanding if x.is_open and bool(x.line.row) == in_ledger]
-        if not unmatched:
-            continue
-        income, paid = (abs(total([x for x in unmatched if x.amount * sign > 0])) for sign in (1, -1))
-        text = (
-            _("{count} 笔没有对上，收 {income} 元，付 {paid} 元")
-            if income and paid
-            else _("{count} 笔没有对上，共 {amount} 元")
-        )
-        what = text.format(
-            count=len(unmatched), income=money(income), paid=money(paid), amount=money(income + paid)
-        )
-        reasons.append(side.format(what=what))
-    for question in (question for question in result.questions if not question.explanation):
-        reasons.append(
-            _("还缺{account}的对账单").format(account=question.account.title)
-            if question.account
-            else _("{count} 处只有金额相同，还没有人确认").format(count=len(question.doubts))
-        )
+        own = [abs(line.amount) for line in lines if bool(line.row) == in_ledger]
+        if own and not all(map(result.is_under_way, lines)):
+            what = _("{count} 笔没有对上，共 {amount} 元").format(
+                count=len(own), amount=money(sum(own, ZERO))
+            )
+            yield side.format(what=what)
     if result.gap:
-        reasons.append(_("和下个月对账单的期初差 {amount} 元").format(amount=money(result.gap)))
-    if result.difference and not result.lacking:
+        yield _("和下个月对账单的期初差 {amount} 元").format(amount=money(result.gap))
+    if result.difference:
         differs = _("调节后还差 {amount} 元：这个月以前就有出入，或还有别的账户")
-        reasons.append(differs.format(amount=money(abs(result.difference))))
-    return _("没有对平：{reasons}。").format(reasons=_("；").join(reasons))
+        yield differs.format(amount=money(abs(result.difference)))
+
+
+def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -> str:
+    if result.lacking:
+        accounts = _("、").join(account.title for account in result.lacking)
+        return _("还缺{account}的对账单，这个月不下结论。").format(account=accounts)
+    if faults:
+        return _("没有对平：{reasons}。").format(reasons=_("；").join(faults))
+    if result.open_items:
+        return _("有 {count} 笔还没有对上，可能在途，等下个月的账和对账单。").format(
+            count=len(result.open_items)
+        )
+    asked = sum(not question.answer for question in result.payees)
+    said = _("余额相符，{count} 个户名待核实。").format(count=asked) if asked else _("余额相符。")
+    return said + (_("{day} 记为已与银行对账。").format(day=mark.day) if mark else "")
+
+
+def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[SheetRow]]]:
+    items = {x.line: x for x in result.unmatched if not (result.lacking and x.line.row)}
+    equal = pairs_by((x for x in items if x.row), (x for x in items if not x.row), by_amount, 366)
+    rows = [_row(pair, "", JOINED.join(items[x].reference for x in pair)) for pair in equal]
+    yield "equal", _("金额相同，是不是同一笔"), rows
+    rows = [_row((x,), _said(item.explanation) or side_of(x), item.reference) for x, item in items.items()]
+    yield "open", _("没有对上的"), rows
+    in_all = _("这一对户名共 {amount} 元")
+    asked = (x for x in result.payees if not x.answer)
+    yield (
+        "payee",
+        _("户名待核实"),
+        [_row(x.first, in_all.format(amount=money(x.amount)), x.reference) for x in asked],
+    )
+    vouched = [_row(x.first, _said(x.answer), x.answer.reference) for x in result.payees if x.answer]
+    crossing, matched = [], []
+    for match in sorted(result.matches, key=lambda match: min(x.day for x in match)):
+        state = _("已对上") if len({bool(x.row) for x in match}) > 1 else _("一出一进相抵")
+        state = state if len(match) > 1 else _("正好是期初的差额")
+        row = _row(
+            match, _said(result.vouched.get(match)) or state, JOINED.join(names_of(result.entity, match))
+        )
+        if any(x.day > result.month.end for x in match):
+            crossing.append(row)
+        elif match in result.vouched:
+            vouched.append(row)
+        else:
+            matched.append(row)
+    yield "crossing", _("未达账项"), crossing
+    yield "vouched", _("对账人确认的"), vouched
+    yield "matched", _("已对上"), matched
+
+
+def _row(lines: Match, state: str, reference: str) -> SheetRow:
+    return SheetRow(
+        [_cells(x) for x in lines if x.row], [_cells(x) for x in lines if not x.row], state, reference
+    )
+
+
+def _cells(line: Line) -> tuple[str, str, str, str]:
+    words = masked_text(line.text) if line.row else _(line.shown_kind.value) if line.shown_kind else ""
+    party = line.party or "、".join(line.sellers)
+    is_shown = party in words or _ORGANISATION.fullmatch(party) or is_go_between(party)
+    # A shop may bear its owner's name.
+    masked = f"**{party[3:][-3:]}" if party[4:].isalpha() and is_business(party) else f"{party[:1]}**"
+    return str(line.day), f"{line.amount:+,.2f}", words, party if is_shown else masked
+
+
+def _said(said: Explanation | None) -> str:
+    return _("已说明（{by}，{day}）：{text}").format(by=said.by, day=said.day, text=said.text) if said else ""
 
 
 def side_of(line: Line) -> str:
@@ -212,57 +206,24 @@ def side_of(line: Line) -> str:
     return _(_SIDES[line.row is not None, line.amount > 0])
 
 
-def _what(line: Line) -> str:
-    if line.row is not None and (serial := line.row.text("序号")):
-        return _("账上序号 {serial}：{summary}").format(serial=serial, summary=masked_text(line.text))
-    if line.row is not None:
-        return _("账上第 {line} 行：{summary}").format(line=line.line, summary=masked_text(line.text))
-    kind = _(line.shown_kind.value) if line.shown_kind else ""
-    kind = _("冲正或退回") if line.kind is LineKind.REVERSAL else kind
-    return " ".join(filter(None, (kind, line.party if _ORGANISATION.fullmatch(line.party) else "")))
-
-
-def _said(said: Explanation | None) -> str:
-    return _("已说明（{by}，{day}）：{text}").format(by=said.by, day=said.day, text=said.text) if said else ""
-
-
-def _item(item: Outstanding, equal: Line | None) -> SheetItem:
-    line, said = item.line, item.explanation
-    if item.later:
-        undone = (
-            _("{day} 账上冲销，银行没有这一笔") if line.row else _("{day} 在银行一出一进相抵，没有对到账上")
-        )
-        matched = _("{day} 暂算对上，那个月的对账单还不全") if item.is_provisional else _("{day} 已对上")
-        state = (undone if item.is_undone else matched).format(day=max(other.day for other in item.later))
-    elif said is not None:
-        state = _said(said)
-    elif equal is not None and (reason := contradiction((line, equal))):
-        state = _("有金额相同的一笔，但{reason}").format(reason=_(reason))
-    elif "-" in item.reference:
-        state = _("到这个月底还没有对上，这个月也没有说明")
-    else:
-        state = _("没有对上")
-    amount = money(abs(line.amount))
-    return SheetItem(side_of(line), str(line.day), amount, _what(line), state, item.reference, item.is_open)
-
-
-def sheets_text(village: str, sheets: Iterable[Sheet]) -> Iterator[str]:
-    """Yield the lines of the sheets for a terminal."""
+def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") -> Iterator[str]:
+    """Yield the lines of the sheets for a terminal, without the tables of the ``hidden`` kind."""
     for sheet in sheets:
         yield from (f"{_('银行存款余额调节表')}  {village} {sheet.title}", sheet.basis)
-        figures = [row[at : at + 2] for at in (0, 2) for row in sheet.rows]
-        for label, figure in (*figures, (_("差额"), sheet.difference)):
+        for label, figure in (row[at : at + 2] for at in (0, 2) for row in sheet.rows if row[at]):
             yield f"  {label}{'　' * (12 - len(label))}{figure:>16}"
-        for item in sheet.items:
-            words = (item.day, item.side, f"{item.amount:>12}", item.what, item.state, item.reference)
-            yield "  " + "  ".join(filter(None, words))
-        for question in sheet.questions:
-            yield f"  {question.text}  {question.reference}"
-            yield from (f"    {line}" for line in (*question.lines, question.answer) if line)
-        if sheet.unproved:
-            yield "  " + _("只凭金额和日期对上的")
-            yield from (f"    {line}" for line in sheet.unproved)
-        yield from (*filter(None, (sheet.verdict, sheet.unproved_text, *sheet.notes)), "")
+        for _kind, title, rows in (table for table in sheet.tables if table[0] != hidden):
+            yield title
+            for row in rows:
+                sides = ((_("账上"), row.book), (_("银行对账单"), row.bank))
+                lines = (" ".join(filter(None, (side, *cells))) for side, own in sides for cells in own)
+                yield "  " + "  ".join(filter(None, (" / ".join(lines), row.state, row.reference)))
+        yield from (
+            sheet.verdict,
+            *(f"{text}  {name}" for name, text in sheet.closable.items()),
+            *sheet.notes,
+            "",
+        )
 
 
 def sheets_html(village: str, sheets: Sequence[Sheet]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -10,7 +10,6 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from generator._internal.checks.books.phrases.named_months import months_named
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.wording import plain
 from generator._internal.messages import N_, _
@@ -24,7 +23,7 @@ _CASH = (
     r"|(?<![a-z])(?:cash|cwd)|(?<![^|])现(?![^|])"
 )
 _SAYS_CASH = lazy_regex(_CASH)
-TRANSFER = lazy_regex(
+_TRANSFER = lazy_regex(
     "转[账帐]|(?<!现金)转出|内部|划转|汇[出入款兑]|电汇|网银|(?:手机|网上|电话)银行|[大小]额支付"
 )
 
@@ -55,6 +54,7 @@ class LineKind(StrEnum):
     CASH = N_("现金支取")
 
 
+CHARGES = (LineKind.FEE, LineKind.INTEREST)
 _WORDS = (
     (LineKind.REVERSAL, lazy_regex("冲正|冲销|冲回|红字|抹账|撤销|退汇|退回|退票|更正|记错|多记|少记|补记")),
     (
@@ -74,11 +74,9 @@ class Line:
     """Money that came in, or with a negative ``amount`` went out. ``text`` and ``party`` may name persons.
 
     The ledger's lines have a ``row``. The bank's have the number of their ``account``, and their ``line`` in
-    the stored statement, and may name an outsider: a party that is no body of the village. ``more`` holds the
-    words of the columns whose headings are not known, between ｜.
-    A row has the ``sellers`` of its invoices and what each ``billed``. It ``is_listed`` if it is the total
-    of a table of payees, and ``is_own`` if its party is a body of the village.
-    One with ``parts`` stands for their sum.
+    the stored statement; ``more`` holds the words of the columns whose headings are not known, between ｜.
+    An ``outsider`` is a party that is no body of the village, no bank and no finance office.
+    A row has the ``sellers`` of its invoices. One with ``parts`` stands for their sum.
     """
 
     day: date
@@ -93,25 +91,30 @@ class Line:
     outsider: str = ""
     more: str = ""
     sellers: tuple[str, ...] = ()
-    billed: tuple[Decimal | None, ...] = ()
-    is_listed: bool = False
-    is_own: bool = False
+
+    def cell(self, role: str) -> str:
+        """Return a cell of the ledger's row; the bank's lines have none."""
+        return self.row.role(role) if self.row else ""
+
+    @property
+    def is_cash(self) -> bool:
+        """Return whether the bank says that notes changed hands; it may name who fetched or brought them."""
+        is_said = says_cash(self.more) or (says_cash(self.text) and not _TRANSFER.search(self.text))
+        return is_said or self.shown_kind is LineKind.CASH
 
     @property
     def shown_kind(self) -> LineKind:
         """Return its kind as people are told it: a cash withdrawal only if it cannot be a transfer."""
-        is_cash = says_cash(self.more) or not (TRANSFER.search(self.text) or self.outsider)
+        is_cash = says_cash(self.more) or not (_TRANSFER.search(self.text) or self.outsider)
         return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
+
+
+Match = tuple[Line, ...]
 
 
 def days_apart(first: Line, second: Line) -> int:
     """Return how many days lie between two lines."""
     return abs((first.day - second.day).days)
-
-
-def months_of(line: Line) -> frozenset[date]:
-    """Return the months that a line's words say it is for."""
-    return frozenset(months_named(line.text, line.day) if "月" in line.text else ())
 
 
 def says_cash(text: str) -> bool:
@@ -170,6 +173,11 @@ def size_of(match: Sequence[Line]) -> Decimal:
     return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
 
 
-def total(lines: tuple[Line, ...] | list[Line]) -> Decimal:
+def surplus(lines: Iterable[Line]) -> Decimal:
+    """Return how much more the lines add to the bank's balance than to the ledger's."""
+    return sum((-line.amount if line.row else line.amount for line in lines), ZERO)
+
+
+def total(lines: Iterable[Line]) -> Decimal:
     """Return what the lines add to the balance."""
     return sum((line.amount for line in lines), ZERO)

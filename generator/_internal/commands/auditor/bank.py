@@ -12,9 +12,17 @@ from typing import Any, TypeVar
 
 import click
 
-from generator._internal.audit.bank.bank_change import BankChange, bank_folder, change_with, explain_line
+from generator._internal.audit.bank.bank_change import (
+    BankChange,
+    bank_folder,
+    change_with,
+    explain_line,
+    join_lines,
+    part_lines,
+)
 from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.reconcile import Reconciliation, reconciliations
+from generator._internal.audit.bank.reconcile import reconciliations
+from generator._internal.audit.bank.reconciliation import Reconciliation
 from generator._internal.audit.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator._internal.checks.bank_marks.lines import BankError, Override
 from generator._internal.checks.bank_marks.standing_marks import standing_marks
@@ -142,7 +150,10 @@ def show(
         ]
         sheets, name = sheets_of(_required(wanted, books), standing_marks(books)), books.village.name
     write_report(
-        sheets_html(name, sheets) if form == "html" else "\n".join(sheets_text(name, sheets)), output
+        sheets_html(name, sheets)
+        if form == "html"
+        else "\n".join(sheets_text(name, sheets, "" if span else "matched")),
+        output,
     )
     raise SystemExit(int(not all(sheet.agrees for sheet in sheets)))
 
@@ -172,6 +183,19 @@ def explain(reference: str, text: str, village: str, root: Path, as_of: date | N
     """Put an explanation on record."""
     with _books(root, village, as_of) as books:
         _apply(books, explain_line(books, Explanation(reference, text, role or _("审计人员"), books.as_of)))
+
+
+@bank.command(help=N_("把账上和银行没有对上的几笔记为同一笔：cunwu bank pair 编号 编号 --village 青石村"))
+@click.argument("references", nargs=-1, required=True)
+@_village_options
+@click.option("--undo", is_flag=True, help=N_("不是同一笔"))
+@click.option("--by", "role", default="", help=N_("说明人的身份，不写姓名；默认是审计人员"))
+def pair(
+    references: Sequence[str], village: str, root: Path, as_of: date | None, undo: bool, role: str
+) -> None:
+    """Make one match of some lines, or undo one."""
+    with _books(root, village, as_of) as books:
+        _apply(books, (part_lines if undo else join_lines)(books, references, role or _("审计人员")))
 
 
 @bank.command(hidden=True)

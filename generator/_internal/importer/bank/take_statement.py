@@ -21,7 +21,7 @@ from generator._internal.audit.bank.bank_files import (
     statement_name,
     stored_words,
 )
-from generator._internal.audit.bank.reconcile import Reconciliation
+from generator._internal.audit.bank.reconciliation import Reconciliation
 from generator._internal.checks.bank_marks.bank_ledger import LedgerMonth, bank_ledger, undivided_months
 from generator._internal.checks.bank_marks.lines import (
     BankAccount,

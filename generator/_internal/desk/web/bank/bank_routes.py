@@ -11,9 +11,16 @@ from pathlib import Path
 from flask import Blueprint, Response, abort, flash, redirect, render_template, request
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.audit.bank.bank_change import BankChange, change_with, explain_line
-from generator._internal.audit.bank.bank_files import Explanation
-from generator._internal.audit.bank.reconcile import reconciliations
+from generator._internal.audit.bank.bank_change import (
+    BankChange,
+    change_with,
+    explain_line,
+    join_lines,
+    part_lines,
+)
+from generator._internal.audit.bank.bank_files import Explanation, read_bank_files
+from generator._internal.audit.bank.payees import ASKED_FROM
+from generator._internal.audit.bank.reconcile import missing_months, reconciliations
 from generator._internal.audit.bank.sheets import Sheet, sheets_html, sheets_of
 from generator._internal.checks.bank_marks.bank_ledger import bank_ledger
 from generator._internal.checks.bank_marks.lines import BankError, Override
@@ -46,7 +53,7 @@ def _books(slug: str) -> Books:
 
 
 def _sheets(books: Books) -> list[Sheet]:
-    return sheets_of(reconciliations(books), standing_marks(books))
+    return sheets_of(books.once(reconciliations), standing_marks(books))
 
 
 @bank.get("/bank")
@@ -62,12 +69,14 @@ def show() -> str:
 @bank.get("/bank/<village>")
 def of_village(village: str, refusal: BankError | None = None) -> str:
     """Show the form for a statement, and the 调节表 of one month."""
-    books, sheets = _books(village), []
+    books, sheets, missing, said = _books(village), [], {}, []
     try:
-        sheets = _sheets(books)
+        sheets, missing = _sheets(books), missing_months(books)
+        said = read_bank_files(books.package).explanations
     except BankError as error:
         refusal = error
-    months = {sheet.month: all(s.agrees for s in sheets if s.month == sheet.month) for sheet in sheets}
+    # A month is called by its worst sheet.
+    months = {s.month: s for s in sorted(sheets, key=lambda s: (s.month, not s.agrees, not s.is_waiting))}
     month = request.values.get("month", "")
     month = month if month in months else max(months, default="")
     asked = {*request.form.getlist("override"), refusal.override if refusal else None}
@@ -77,6 +86,9 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         entities=list(books.once(bank_ledger)),
         months=months,
         month=month,
+        missing=missing,
+        said=said,
+        asked_from=f"{ASKED_FROM:,}",
         sheets=[sheet for sheet in sheets if sheet.month == month],
         is_stale=any(sheet.agrees != sheet.is_marked for sheet in sheets),
         problem=str(refusal or "").rstrip("。"),
@@ -142,6 +154,14 @@ def explain(village: str) -> AnyResponse:
     return _write(
         village, lambda books: explain_line(books, Explanation(*said, books.as_of)), _("说明已记录在案。")
     )
+
+
+@bank.post("/bank/<village>/pair")
+def pair(village: str) -> AnyResponse:
+    """Make one match of the chosen lines, or undo one."""
+    change = part_lines if "undo" in request.form else join_lines
+    names, role = request.form.getlist("reference"), current_context().role_in({})
+    return _write(village, lambda books: change(books, names, role), _("已按现在的账重新对过。"))
 
 
 @bank.post("/bank/<village>/again")

@@ -76,6 +76,7 @@ ROUTE_ACTIONS = {
     "bank.of_village": Action.RECONCILE,
     "bank.for_print": Action.RECONCILE,
     "bank.bring": Action.RECONCILE,
+    "bank.pair": Action.RECONCILE,
     "bank.explain": Action.RECONCILE,
     "bank.compare_again": Action.RECONCILE,
     # Review
