@@ -18,7 +18,6 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.model.flag import Flag
 from generator._internal.records.find_files import County
 from tests.support.flags.books import AS_OF, books_of, ledger
-from tests.support.flags.entries import booked
 from tests.support.flags.money_tables import contracts
 from tests.support.flags.officers import DIRECTOR, MEMBER, parties, roster
 from tests.support.flags.registers import meeting
@@ -169,15 +168,17 @@ def test_a_rule_whose_table_is_held_back_is_named_as_not_compared(tmp_path: Path
     ]
 
 
-def test_a_later_payment_to_the_payee_opens_a_closed_flag_on_a_meeting_s_sum(tmp_path: Path):
+def test_a_later_payment_opens_a_closed_flag_on_a_meeting_s_sum(tmp_path: Path):
     minutes = meeting("2026-03-01", "购买路灯", "同意购买路灯，费用 12000 元。")
     paid = (
-        "2026-03-10,购买路灯（经 3 月 1 日村民代表会议通过）,工程建设,,20000.00,丁商店",
-        "2026-06-10,配件款,其他支出,,3120.00,丁商店",
+        "2026-03-10,购买路灯,工程建设,,20000.00,2026-03-01 村民代表会议",
+        "2026-06-10,配件款,工程建设,,3120.00,2026-03-01 村民代表会议",
     )
-    old, new = (flags_of("meeting-on-other-matter", booked(tmp_path, minutes, *paid[:n])) for n in (1, 2))
+    old, new = (
+        flags_of("meeting-on-other-matter", books_of(tmp_path, minutes | ledger(*paid[:n]))) for n in (1, 2)
+    )
 
-    assert standing(closing(old), new) == {20000: ("open", ["20000"])}
+    assert standing(closing(old), new) == {23120: ("open", ["20000"])}
 
 
 def test_more_cash_opens_a_closed_flag_though_the_peak_stays(tmp_path: Path):

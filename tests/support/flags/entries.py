@@ -15,13 +15,6 @@ def booked(root, files, *entries):
     return books_of(root, files | ledger(*(",".join(c[:5]) for c in cells), start="2025-12"), private=private)
 
 
-def said(red_flag, books):
-    """Return each flag and note with its amount."""
-    return [
-        f"{'flag' if isinstance(one, Flag) else 'note'} {one.amount:.0f}" for one in red_flag.examine(books)
-    ]
-
-
 def paid(*rows, start="2026-01", end="2026-06"):
     """Return ledgers. A row is 月-日,摘要,类别,amount (+ for income), then as in ``ledger``."""
     entries = []

@@ -58,7 +58,7 @@ def books(root: Path, *entries: str, slug: str = "xi"):
         summary, *payee = words or ["修水渠"]
         payees += (f"2026-{month}-1{len(rows)},,{amount},{one},," for one in payee)
         cell = "；".join(f"发票 sha256:{one * 64}" for one in receipts)
-        money = f"其他收入,{amount[1:]}," if amount[0] == "-" else f"维修养护,,{amount}"
+        money = f"其他收入,{amount[1:]}," if amount[0] == "-" else f"其他支出,,{amount}"
         rows.append(f"2026-{month}-1{len(rows)},{summary},{money},,{cell}")
     kept = invoice_content({key * 64: (invoice,) for key, invoice in READ.items()}).decode()
     written(root, "content/dong/township.yaml", 'name: 东山镇\ncode: "999901000000"\n')
@@ -117,7 +117,7 @@ def test_a_trace_raises_one_flag_and_an_innocent_payment_none(
         if f.name in {rule.name for rule in RULES}
     ]
 
-    assert found == expected
+    assert sorted(found) == sorted(expected)
 
 
 def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):

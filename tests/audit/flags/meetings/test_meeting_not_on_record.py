@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.meetings.undecided import MeetingNotOnRecord
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.registers import meeting
 
@@ -22,3 +23,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_a_named_meeting_is_on_record(tmp_path, files, expected):
     assert outcomes(MeetingNotOnRecord(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = MeetingNotOnRecord().find(books_of(tmp_path, CASES["the example"][0]))
+    assert MeetingNotOnRecord.example.endswith(flag.message)

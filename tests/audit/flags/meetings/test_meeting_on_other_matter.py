@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.meetings.undecided import MeetingOnOtherMatter
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid
 from tests.support.flags.money_tables import project
 from tests.support.flags.registers import meeting
@@ -15,6 +16,11 @@ ROAD = paid(f"06-25,首付,工程建设,50000,,,项目 2026-02,{DAY}") | {"proje
 APPROVED = ROAD | decided(DAY, "同意,项目 2026-02,40000", "同意,,90000")
 CASES = {
     "the example": (PAID | meeting(DAY, "安装路灯", "不超过 15000 元。"), "flag 28600"),
+    "one sum for two matters": (
+        paid(f"03-05,路灯,公益事业,15000,,,,{DAY}", f"03-06,桌椅,办公费,4000,,,,{DAY}")
+        | meeting(DAY, "路灯和桌椅", "路灯不超过 15000 元。"),
+        "gap 19000",
+    ),
     "a rate": (PAID | meeting(DAY, "安装路灯", "每盏 1100 元。"), ""),
     "no levy yet": (PAID | meeting(DAY, "安装路灯", "同意，暂不向各户收钱。"), ""),
     "three against": (PAID | meeting(DAY, "安装路灯", "用补助款，有 3 名代表不同意。"), ""),
@@ -34,3 +40,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_payments_keep_to_what_their_meeting_passed(tmp_path, files, expected):
     assert outcomes(MeetingOnOtherMatter(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = MeetingOnOtherMatter().find(books_of(tmp_path, CASES["the example"][0]))
+    assert MeetingOnOtherMatter.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.festival_payouts import FestivalPayouts
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.money_tables import pay
 
@@ -22,3 +23,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_officers_get_no_festival_money(tmp_path, files, expected):
     assert outcomes(FestivalPayouts(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = FestivalPayouts().find(books_of(tmp_path, CASES["the example"][0]))
+    assert FestivalPayouts.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.perks import Hospitality
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties
 
@@ -21,3 +22,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_words_for_guests_and_meals_raise_a_question(tmp_path, files, expected):
     assert outcomes(Hospitality(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = Hospitality().find(books_of(tmp_path, CASES["the example"][0]))
+    assert Hospitality.example.endswith(flag.message)

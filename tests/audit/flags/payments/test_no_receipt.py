@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.no_receipt import NoReceipt
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid, receipt
 from tests.support.flags.officers import parties
 
@@ -27,3 +28,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_a_payment_lacks_a_receipt_only_where_others_have_one(tmp_path, files, expected):
     assert outcomes(NoReceipt(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = NoReceipt().find(books_of(tmp_path, CASES["the example"][0]))
+    assert NoReceipt.example.endswith(flag.message)

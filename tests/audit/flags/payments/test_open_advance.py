@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.open_advances import OpenAdvance
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties
 from tests.support.flags.registers import table
@@ -31,3 +32,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_lent_money_must_come_back(tmp_path, files, expected):
     assert outcomes(OpenAdvance(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = OpenAdvance().find(books_of(tmp_path, CASES["the example"][0]))
+    assert OpenAdvance.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.repeats import PaidAgain
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties
 
@@ -17,6 +18,11 @@ CASES = {
         paid("03-05,水泵大修,维修养护,1980", "04-09,抽水机,维修养护,1980"),
         "flag 1980",
     ),
+    "one payee in other words": (
+        paid("03-05,屋顶,维修养护,3600", "04-09,补漏,维修养护,3600")
+        | parties("2026-03-05,,3600,田大壮,,", "2026-04-09,,3600,田大壮,,"),
+        "flag 3600",
+    ),
     "small and round": (paid("03-05,购打印纸,办公费,300", "04-09,购打印纸,办公费,300"), "gap 300"),
     "instalments": (paid("03-05,旋耕机第一期款,其他支出,3150", "04-05,旋耕机第二期款,其他支出,3150"), ""),
     "monthly wages": (paid(*WAGES), ""),
@@ -27,3 +33,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_one_amount_for_one_matter_is_paid_once(tmp_path, files, expected):
     assert outcomes(PaidAgain(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = PaidAgain().find(books_of(tmp_path, CASES["the example"][0]))
+    assert PaidAgain.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.returned_payments import PaidAndReturned
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 from tests.support.flags.officers import parties, roster
 
@@ -22,3 +23,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_money_that_was_long_out_is_asked_about(tmp_path, files, expected):
     assert outcomes(PaidAndReturned(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = PaidAndReturned().find(books_of(tmp_path, CASES["the example"][0]))
+    assert PaidAndReturned.example.endswith(flag.message)

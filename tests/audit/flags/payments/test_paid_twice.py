@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.repeats import PaidTwice
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import outcomes, paid
 
 PUMP = "03-05,水泵大修,维修养护,1980"
@@ -21,3 +22,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_equal_payments_of_one_day_are_asked_about(tmp_path, files, expected):
     assert outcomes(PaidTwice(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = PaidTwice().find(books_of(tmp_path, CASES["the example"][0]))
+    assert PaidTwice.example.endswith(flag.message)

@@ -37,3 +37,8 @@ def test_one_receipt_in_two_villages_is_a_question_for_both(tmp_path):
     flags = ReceiptTwice().compare(facts, villages[0].config)
 
     assert [[row.village for row in flag.rows] for flag in flags] == [["xi", "bei"], ["bei", "xi"]]
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = ReceiptTwice().find(books_of(tmp_path, CASES["the example"][0]))
+    assert ReceiptTwice.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.round_sums import RoundSum
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid, receipt
 
 FEE, BACKED = "03-05,协调费,其他支出,8000", f"03-06,购水泵,其他支出,6000,,{receipt('a')}"
@@ -19,3 +20,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_a_large_round_sum_needs_a_basis(tmp_path, files, expected):
     assert outcomes(RoundSum(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = RoundSum().find(books_of(tmp_path, CASES["the example"][0]))
+    assert RoundSum.example.endswith(flag.message)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.audit.flags.payments.split_spending import SplitSpending
+from tests.support.flags.books import books_of
 from tests.support.flags.entries import decided, outcomes, paid
 from tests.support.flags.officers import parties
 from tests.support.flags.registers import meeting
@@ -28,3 +29,8 @@ CASES = {
 @pytest.mark.parametrize(("files", "expected"), CASES.values(), ids=CASES)
 def test_parts_under_the_line_are_added_up(tmp_path, files, expected):
     assert outcomes(SplitSpending(), tmp_path, files) == expected
+
+
+def test_the_example_of_its_page_is_what_it_says(tmp_path):
+    [flag] = SplitSpending().find(books_of(tmp_path, CASES["the example"][0]))
+    assert SplitSpending.example.endswith(flag.message)

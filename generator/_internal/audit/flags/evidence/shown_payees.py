@@ -10,7 +10,6 @@ from generator._internal.audit.flags.evidence.attached_invoices import invoiced
 from generator._internal.checks.bank_marks.lines import BankError, Line, LineKind
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.village_books import Books
-from generator._internal.messages import _
 
 
 class ShownPayee(NamedTuple):
@@ -18,11 +17,6 @@ class ShownPayee(NamedTuple):
 
     name: str
     is_seller: bool
-
-    @property
-    def source(self) -> str:
-        """Return where the name stands, for a message."""
-        return _("所附发票的销售方") if self.is_seller else _("对账单上和它对上的那一笔的户名")
 
 
 def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:

@@ -9,7 +9,7 @@ from decimal import Decimal
 from generator._internal.audit.flags.payments.accounted import accounted
 from generator._internal.audit.flags.payments.likeness import total_of
 from generator._internal.checks.books.links import is_about, links_of
-from generator._internal.checks.books.meetings import Meeting, Result
+from generator._internal.checks.books.meetings import Decision, Meeting, Result
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.things import Thing
 from generator._internal.checks.books.village_books import Books
@@ -17,6 +17,7 @@ from generator._internal.model.table import ZERO
 
 # By so much the payments may exceed what was decided.
 OVERRUN = Decimal("1.1")
+_GRANTS = (Result.APPROVED, Result.ADDED)
 
 
 @dataclass(slots=True, eq=False)
@@ -73,7 +74,7 @@ def allowed_by(meeting: Meeting, projects: Sequence[Thing] = ()) -> Decimal | No
     amounts = [
         one.amount
         for one in meeting.decisions
-        if one.result in (Result.APPROVED, Result.ADDED)
+        if one.result in _GRANTS
         and not (
             projects and one.things and all(x.item == "projects" and x not in projects for x in one.things)
         )
@@ -92,12 +93,18 @@ def paid_under(books: Books) -> dict[Meeting, list[Matter]]:
 
 def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
     """Return whether ``meeting`` has room left for a matter that does not name it, or speaks of it."""
-    allowed = allowed_by(meeting, matter.projects)
-    used = sum(
-        one.total
-        for one in books.once(paid_under).get(meeting, ())
-        if not (matter.projects and one.projects and meeting.decisions)
+    first = matter.entries[0]
+    if meeting.decisions:
+        return any(_has_room(books, one, matter) for one in meeting.decisions if one.result in _GRANTS)
+    allowed, used = allowed_by(meeting), sum(one.total for one in books.once(paid_under).get(meeting, ()))
+    return allowed is None or used + matter.total <= allowed * OVERRUN or is_about(first, meeting)
+
+
+def _has_room(books: Books, decision: Decision, matter: Matter) -> bool:
+    """Return whether a decision is large enough, and on nothing that such money cannot belong to."""
+    link = links_of(books)[matter.entries[0]]
+    fits = (
+        one in link.things or one in link.evidence or one.item == "special_funds" for one in decision.things
     )
-    if allowed is None or used + matter.total <= allowed * OVERRUN:
-        return True
-    return not meeting.decisions and is_about(matter.entries[0], meeting)
+    is_enough = decision.amount is None or matter.total <= decision.amount * OVERRUN
+    return is_enough and (not decision.things or any(fits))

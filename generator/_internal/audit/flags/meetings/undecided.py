@@ -57,7 +57,10 @@ class NoMeetingNamed(_Undecided):
         "一笔支出或一项工程超过 {large_expense} 元，没有写会议，"
         "此前两年到此后四个月通过的会议，定的钱数也都容不下它。"
         "容得下的和按月付的只列出来；报酬、水电税费、别的表里该付的钱、收了再转出的钱不算。"
-        "例如「购办公家具」28600 元，而唯一的一次会议只同意了 15000 元装路灯。"
+    )
+    example = N_(
+        "「购办公家具」28600 元，而唯一的一次会议只同意了 15000 元装路灯。"
+        "付了 28,600.00 元，超过 10,000.00 元（程序的默认值），没有写哪次会议决定。"
     )
     innocent = N_("抢险救灾，来不及开会；开过会，记录还没有公开。")
 
@@ -102,7 +105,10 @@ class MeetingNotOnRecord(_Undecided):
     rule = N_(
         "写着同一次会议的支出超过 {large_expense} 元，这次会议却没有记录。"
         "最近半个月的会议和开始公开以前的会议，只列出来。"
-        "例如 28600 元写着「2026-03-20 村民代表会议」，那一天没有会议记录。"
+    )
+    example = N_(
+        " 28600 元写着「2026-03-20 村民代表会议」，那一天没有会议记录。"
+        "付了 28,600.00 元，写到的会议没有找到记录。"
     )
     innocent = N_("会议记录还没有公开；日期写错了。")
 
@@ -130,7 +136,10 @@ class MeetingOnOtherMatter(_Undecided):
         "按一次会议付的钱超过 {large_expense} 元，而会议没有通过、决定已经撤销，"
         "或者付的比定的钱数多一成以上。"
         "只是摘要和会议记录对不上的，只列出来。"
-        "例如会议同意装路灯不超过 15000 元，付了 28600 元。"
+    )
+    example = N_(
+        "会议同意装路灯不超过 15000 元，付了 28600 元。"
+        "付了 28,600.00 元，会议记录里写到的钱数共 15,000.00 元。"
     )
     innocent = N_("会上议过，记录里没有写；同一件事，两处的叫法不同。")
 
@@ -138,8 +147,8 @@ class MeetingOnOtherMatter(_Undecided):
         """Yield a flag for each matter that its meetings refused, or for which they allowed less."""
         for matter in (one for one in self.large(books) if one.meetings):
             (allowed, is_read), rows, total = _allowed(books, matter), matter.rows, matter.total
-            # A small sum in the minutes is a rate, and beside other matters it may be theirs.
-            is_whole = allowed is not None and allowed > self.large_expense and _is_alone(books, matter)
+            # A small sum in the minutes is a rate.
+            is_whole = allowed is not None and allowed > self.large_expense
             if allowed is not None and total > allowed * OVERRUN and (is_whole or not is_read):
                 said = (
                     _("付了 {amount} 元，会议记录里写到的钱数共 {limit} 元。")
@@ -148,7 +157,10 @@ class MeetingOnOtherMatter(_Undecided):
                     if allowed
                     else _("付了 {amount} 元，写到的会议没有同意这件事，或者决定已经撤销。")
                 ).format(amount=money(total), limit=money(allowed))
-                yield self.flag(rows, total, said, is_likely=is_read or matter.is_guessed)
+                if is_read and not _is_alone(books, matter):  # the sum may be another matter's
+                    yield self.gap(rows, total, said)
+                else:
+                    yield self.flag(rows, total, said, is_likely=is_read or matter.is_guessed)
             elif not matter.projects:
                 for entry in (one for one in matter.entries if one.amount > self.large_expense):
                     if not any(is_about(entry, one) for one in matter.meetings):

@@ -13,6 +13,7 @@ from generator._internal.audit.flags.payments.likeness import (
     NEIGHBOURS,
     are_distinct,
     equal_amounts,
+    same_payee,
     total_of,
 )
 from generator._internal.audit.flags.red_flag import RedFlag
@@ -47,7 +48,9 @@ class PaidTwice(RedFlag):
     rule = N_(
         "同一天有两笔以上支出，摘要相同，金额相差不超过 1 元。"
         "收款方、所属期或关联不同的，一张发票够付的，和三个月都这样成对付的，不算。"
-        "例如 3 月 5 日记了两笔「水泵大修」1980 元。"
+    )
+    example = N_(
+        " 3 月 5 日记了两笔「水泵大修」1980 元。2026-03-05 有 2 笔支出摘要相同，第一笔是 1,980.00 元。"
     )
     why = N_("把一张单据再报一次，是最省事的多领办法。")
     innocent = N_("同一天付给两个人同样的钱；一笔款分两次转出；记重了，还没有冲销。")
@@ -81,9 +84,12 @@ class PaidAgain(RedFlag):
     question = N_("后一笔和前一笔是不是同一件事？")
     rule = N_(
         "{days} 天内（不满 1000 元的，{small_days} 天内）两笔不少于 {least} 元的支出，"
-        "金额相差不超过 1 元，而且摘要相近，或者是 {odd_days} 天内同一类别的零散金额。"
+        "金额相差不超过 1 元，而且摘要相近，或者在 {odd_days} 天内、类别相同而收款方相同或金额零散。"
         "收款方、所属期或期次不同的，按月付的，有会议或别的表管着总数的，不算。"
-        "例如 3 月付「村部屋顶维修」3600 元，4 月又付「修村部屋顶款」3600 元。"
+    )
+    example = N_(
+        " 3 月付「村部屋顶维修」3600 元，4 月又付「修村部屋顶款」3600 元。"
+        "2026-04-09 付了 3,600.00 元，2026-03-05 已经付过 3,600.00 元。"
     )
     why = N_("隔几周换个说法再报一次，逐月看账的人不容易发现；两件不同的事，金额很少正好一样。")
     innocent = N_("分期付款；按月发的工资；同样的东西又买了一次。")
@@ -140,6 +146,7 @@ class PaidAgain(RedFlag):
                 and days > 0
                 and matter_of(first) == matter_of(second)
             )
-        is_odd = amount >= _STRIKING and amount % 50 != 0 and days <= self.odd_days
+        is_rare = amount % 50 != 0 or bool(same_payee(books, first, second))
+        is_odd = is_rare and amount >= _STRIKING and days <= self.odd_days
         is_alike = same_matter(first, second) or (is_odd and first.category == second.category != "")
         return is_alike and not (links[second].nature or is_decided(books, second))
