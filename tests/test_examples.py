@@ -41,8 +41,9 @@ def test_every_code_has_exactly_one_home():
     ]
 
     on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
+    of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/checks/test_links.py
 
-    assert sorted([*folders, *MAKERS, *on_request]) == sorted(others)
+    assert sorted([*folders, *MAKERS, *on_request, *of_links]) == sorted(others)
 
 
 @pytest.mark.parametrize("code", examples("bad", ()))

@@ -82,14 +82,6 @@ class RedFlag(ABC):
         """Return the rule with its numbers."""
         return _(self.rule).format(**{name: getattr(self, name) for name in numbers_of(type(self))})
 
-    def examine(self, books: Books) -> list[Flag | NotCompared]:
-        """Return what ``find`` yields."""
-        return list(self.find(books))
-
-    def on_minutes(self, books: Books, readings: object) -> Iterator[NotCompared]:
-        """Yield nothing: minutes no longer let a row off."""
-        return iter(())
-
     @abstractmethod
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the flags that one village's records raise, and what in them could not be compared."""
@@ -163,18 +155,6 @@ class RedFlag(ABC):
             where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows], MOST_NOTED))
             total = sum((amount for _row, amount in rows if amount), Decimal(0))
             yield NotCompared(self.name, books.village.slug, reason + where, total or None)
-
-
-def said_as_read(sums: Iterable[Decimal]) -> str:
-    """Return what a flag says after quoting the words in which ``sums`` were read."""
-    read = _("程序从中读到的钱数：{sums} 元。").format(sums=_("、").join(map(money, sums)))
-    return read + _("可能读错，请以原话为准。")
-
-
-def said_of_inferred(rows: Sequence[Row]) -> str:
-    """Return why ``rows``, if any, are put under a meeting whose words do not lead to them."""
-    said = _("{rows}只是写了这次会议，或者和为这件事付的钱摘要相近，不能肯定是同一件事。")
-    return said.format(rows=title_of_rows(rows)) if rows else ""
 
 
 def _earliest(rows: Sequence[Row]) -> Row:

@@ -25,29 +25,11 @@ _FOLLOWS = {
 
 
 class Reversal(NamedTuple):
-    """The ledger's ``row`` took ``amount``, which may be 0, off an entry; it fits a ``rival`` as well.
-
-    One that ``is_refund`` gave back money that was rightly booked and paid.
-    """
+    """The ledger's ``row`` took ``amount`` off an entry."""
 
     row: Row
     day: date
     amount: Decimal
-    rival: Row | None = None
-    is_refund: bool = False
-
-
-class Rebooking(NamedTuple):
-    """The ledger's row ``first`` was taken back by ``reversal``, and the same money booked ``again``."""
-
-    first: Row
-    reversal: Row
-    again: tuple[Row, ...]
-
-    @property
-    def rows(self) -> tuple[Row, ...]:
-        """Return all of them, in that order."""
-        return self.first, self.reversal, *self.again
 
 
 # Not frozen: one is made for each row, and a frozen one takes four times as long.
@@ -56,7 +38,7 @@ class Row:
     """A row of ``table``, which is the table of ``resource``, a document's head, or the list ``part``.
 
     A column that a county's schema lacks reads as empty.
-    The row of a net entry has its ``reversals`` and ``rebookings``.
+    The row of a net entry has its ``reversals``.
     """
 
     resource: Resource
@@ -64,7 +46,6 @@ class Row:
     index: int
     part: str = ""
     reversals: tuple[Reversal, ...] = ()
-    rebookings: tuple[Rebooking, ...] = ()
 
     @property
     def line(self) -> int:
@@ -137,13 +118,6 @@ class LedgerEntry:
     def booked(self) -> Decimal:
         """Return the amount before anything was taken back."""
         return sum((one.amount for one in self.row.reversals), self.amount)
-
-    @property
-    def paid(self) -> Decimal:
-        """Return what was paid on its day: less corrections, and before any refund."""
-        if not self.row.reversals:
-            return self.amount
-        return sum((one.amount for one in self.row.reversals if one.is_refund), self.amount)
 
 
 def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:

@@ -4,19 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
-from functools import cache, cached_property
+from functools import cached_property
 from operator import attrgetter
 from typing import TypeVar, cast
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.stray_totals import entry_rows
-from generator._internal.checks.books.fitted_parties import fitted_parties
 from generator._internal.checks.books.net_entries import net_entries
-from generator._internal.checks.books.netting import Netting
-from generator._internal.checks.books.netting import net_entries as worded_entries
-from generator._internal.checks.books.rebookings import with_rebookings
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
-from generator._internal.checks.books.wording import citation_pattern, citations_in
+from generator._internal.checks.books.wording import citations_in
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.period import Period, read_stem
@@ -88,24 +84,6 @@ class Books:
         return net_entries(self.entries)
 
     @cached_property
-    def netting(self) -> Netting:
-        """Return the net entries, and the reversals that do not show which entry they are for."""
-        files = cache(lambda: {one.ledger: one.by_row for one in fitted_parties(self.package)})
-
-        def payee(entry: LedgerEntry) -> str:
-            parties = files().get(entry.row.resource.path, {}).get(entry.row.index)
-            return parties.payee if parties else ""
-
-        return with_rebookings(worded_entries(self.entries, self.citations, payee), self.citations, payee)
-
-    @cached_property
-    def netted_refunds(self) -> frozenset[LedgerEntry]:
-        """Return the net entries that were taken off others, and so must not be counted beside those."""
-        entries = self.net_entries
-        taken = {(id(one.row.table), one.row.index) for entry in entries for one in entry.row.reversals}
-        return frozenset(e for e in (entries if taken else ()) if (id(e.row.table), e.row.index) in taken)
-
-    @cached_property
     def payments(self) -> Sequence[LedgerEntry]:
         """Return the payments by day, net of their reversals; cancelled ones are gone."""
         return [entry for entry in self.net_entries if entry.amount > 0 and not entry.is_income]
@@ -126,10 +104,6 @@ class Books:
         if not self.cited_as or ("（" not in text and "(" not in text):
             return []
         return citations_in(text, tuple(self.cited_as.values()))
-
-    def without_citations(self, text: str) -> str:
-        """Return ``text`` less its citations, whose keys may look like dates."""
-        return citation_pattern(tuple(self.cited_as.values())).sub("", text) if self.cited_as else text
 
     @cached_property
     def months(self) -> frozenset[Period]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable
 from functools import lru_cache
 from itertools import pairwise
 
@@ -14,8 +13,6 @@ from generator._internal.system.lazy_regex import lazy_regex
 
 # Months, days and quarters, which may stand between any two words that belong together.
 WHEN = r"(?:\d\d?(?!\d)|[一二三四五六七八九十第、至到~月日份季度上下半的 -])*"
-# Characters that tell like things apart: 东街 and 西街, 上湾 and 下湾.
-_SIDES = ("东西南北", "上中下", "前后", "左右", "内外", "里外", "大小", "新老", "新旧")
 _YEAR = lazy_regex(r"(?:19|20)\d\d")
 _BRACKETS = lazy_regex(r"\([^()]*\)")
 _GROUP = "(?:[村居]民)?小?组|社"
@@ -125,26 +122,6 @@ def are_apart(first: str, second: str) -> bool:
     return bool(({kind for kind, _n in ours} & {kind for kind, _n in theirs}) - dict(ours & theirs).keys())
 
 
-@lru_cache(maxsize=8_192)
-def _opposites(name: str) -> tuple[tuple[str, str], ...]:
-    """Return each side in ``name`` with three characters around it on another side: 东 and 西街门."""
-    text = subject_of(name)
-    return tuple(
-        (side, (text[:at] + other + text[at + 1 :])[start : start + 3])
-        for at, side in enumerate(text if len(text) > 1 else "")
-        for other in "".join(one for one in _SIDES if side in one)
-        if other not in text
-        for start in range(max(0, at - 2), min(at, max(0, len(text) - 3)) + 1)
-    )
-
-
-def is_opposite(name: str, summary: str) -> bool:
-    """Return whether ``summary`` speaks of the like of ``name`` on another side, and not of both."""
-    return any(
-        words in subject_of(summary) and side not in subject_of(summary) for side, words in _opposites(name)
-    )
-
-
 def are_alike(first: str, second: str) -> bool:
     """Return whether two subjects share two characters in a row, and are not in different places."""
     return not pairs_of(first).isdisjoint(pairs_of(second)) and not are_apart(first, second)
@@ -167,14 +144,6 @@ def matter_of(text: str) -> str:
 def names_matter(text: str, name: str) -> bool:
     """Return whether ``text`` has at least half of the matter called ``name``, and in no other place."""
     return share_named(matter_of(name), text) >= 0.5 and not are_apart(name, text)
-
-
-def without_others(text: str, name: str, names: Iterable[str]) -> str:
-    """Return ``text`` less the ``names`` of other things: 前湾鱼塘 says nothing of 上湾鱼塘."""
-    for other in names:
-        if len(other) > 2 and other in text and other not in name and name not in other:
-            text = text.replace(other, "，")
-    return text
 
 
 @lru_cache(maxsize=8_192)

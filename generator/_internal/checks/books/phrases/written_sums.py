@@ -29,22 +29,6 @@ _RESTATED = lazy_regex(r"(?<![\d.])([\d.]+元)整?[(,](?:[大小]写|人民币|�
 _SHARED_UNIT = lazy_regex(r"(分别[^。;]*?\d[和与及、])[\d.]+元")
 _SUM = lazy_regex(r"([\d.]*\d)元")
 _RATE = lazy_regex(r"每.*\d元|元[/一每]")
-_PART = lazy_regex(r"(.*?)([\d.]*\d)元(\([^()]*\))?")
-_LIST = lazy_regex(r"\([^()]*[,;、][^()]*\)")
-
-
-def parts_in(text: str, whole: Decimal) -> list[tuple[str, Decimal]]:
-    """Return the words and the sum of each part that ``text`` names, if several add up to ``whole``."""
-    if text.count("元") < 2 or sum(sums_in(text)) != whole:
-        return []
-    parts = [
-        (
-            re.split("[,;:、。]", _LIST.sub("", before).rstrip(",;:"))[-1] + _LIST.sub("", after),
-            Decimal(number),
-        )
-        for before, number, after in _PART.findall(in_figures(text))
-    ]
-    return parts if len(parts) > 1 and sum(amount for _words, amount in parts) == whole else []
 
 
 def sums_in(text: str, *, with_rates: bool = True) -> list[Decimal]:

@@ -1,1 +1,0 @@
-"""The meetings on record, and how later ones bear on earlier ones."""
