@@ -43,9 +43,9 @@ def large_worklist() -> Worklist:
     villages = tuple(
         Village(f"v{n}", f"第{n}村", "", "village", f"t{n % 5}", f"t{n % 5}/v{n}") for n in range(300)
     )
-    minutes = NotCompared(rule, "v0", "<i>同意缓交", Decimal(9000), quotes_minutes=True)
+    lacking = [NotCompared(rule, "v0", "", lacks=title) for title in ("<i>合同", "名册")]
     unseen = VillageFlags(
-        (), (NotCompared(rule, "v0", "没有账"), minutes), spot_check=SpotCheck("另有 3 笔", ("<i>第 4 行",))
+        (), (NotCompared(rule, "v0", "没有账"), *lacking), spot_check=SpotCheck("另有 3 笔", ("<i>第 4 行",))
     )
     examined = {"v0": ExaminedVillage(unseen, FlagLog(), None)}
     for n in range(2, 300):
@@ -122,7 +122,7 @@ def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compa
     text = Parsed(pages_of(worklist).village(worklist.villages["v0"]).content).text
 
     assert "没列出来，不等于没问题" in text and "没有账" in text and "没有一个月的账可查" in text
-    assert text.index("要由人来读的会议记录") < text.index("<i>同意缓交") < text.index("没能比对的")
+    assert "没有<i>合同、名册，" in text
     assert text.index("要抽查的支出") < text.index("<i>第 4 行") < text.index("没能比对的")
 
 

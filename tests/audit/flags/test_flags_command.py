@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
+import re
 import shutil
 from pathlib import Path
 from typing import Any
@@ -236,7 +237,7 @@ def test_corrections_that_move_as_much_money_have_digests_of_their_own(root: Pat
 def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
     correct(root, PAPER)
     written(
-        root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,olddigests\n"
+        root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,volddigest\n"
     )
 
     text = said(root)
@@ -270,12 +271,15 @@ def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     assert done.stdout == "[]\n" and "abcdefghjk 现在不再出现" in done.stderr and "已经改正" in done.stderr
 
 
-def test_notes_on_particular_money_stand_first_with_their_amounts(root: Path):
-    put(root, PAPER, PIPES, "2026-09-21,抢险人员餐费,其他支出,,860.00")
+def test_a_gap_is_listed_apart_until_the_auditor_asks_about_it(root: Path):
+    put(root, PAPER, PIPES, "2026-09-21,购健身器材,其他支出,,28610.00")
+    before = {flag["id"] for flag in listed(root)}
+    (gap,) = set(re.findall("编号 ([a-z]{10})", said(root, "qingshi"))) - before
 
-    first = said(root, "qingshi").partition("没有比对的：\n")[2].splitlines()[0]
+    said(root, "--ask", gap, "--by", "审计")
 
-    assert first.startswith("  涉及 860.00 元：") and "第 5 行" in first
+    asked = [(flag["flag"], flag["state"]) for flag in listed(root) if flag["id"] not in before]
+    assert asked == [("no-meeting-named", "asked")]
 
 
 def test_what_is_held_back_or_missing_is_said(root: Path):
@@ -350,7 +354,7 @@ def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: 
 def test_closing_a_flag_says_that_its_rows_changed_since_the_answer(root: Path):
     correct(root, PAPER)
     name = listed(root)[0]["id"]
-    written(root, LOG, f"编号,步骤,日期,内容,校验值\n{name},答复,2026-10-17,记重了,olddigests\n")
+    written(root, LOG, f"编号,步骤,日期,内容,校验值\n{name},答复,2026-10-17,记重了,volddigest\n")
 
     first, second = (said(root, "--close", name, "--by", "审计", "--text", "看过") for _turn in range(2))
 

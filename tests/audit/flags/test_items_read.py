@@ -44,7 +44,9 @@ def test_a_payment_without_a_meeting_names_only_a_withheld_table_that_could_excu
     shares |= {"补偿种类": "土地补偿费", "面积": 5, "涉及户数": 12, "决定会议": "2026年2月10日成员大会"}
     let = {"标的": "四组果园", "承包方": "施果林"}
     files = table("land_compensation/2026-04-01", shares) | table("contracts/2026", let)
-    files |= meeting("2026-01-10", "村务", "同意修路。") | ledger("2026-04-12,购健身器材,其他支出,,42220")
+    files |= meeting("2026-01-10", "村务", "同意修路，不超过 15000 元。") | ledger(
+        "2026-04-12,购健身器材,其他支出,,42220"
+    )
     flags = village_flags(withheld(books_of(tmp_path, files), item)).flags
 
     assert [flag.caveat[:6] for flag in flags if flag.name == "no-meeting-named"] == [caveat]

@@ -88,7 +88,7 @@ def test_a_table_that_is_due_and_missing_is_named_with_its_periods(tmp_path: Pat
     books = books_of(tmp_path, files | ledger("2026-08-05,误工补贴,误工补贴,,900", end="2026-09"))
     notes = {(note.name, note.reason) for note in village_flags(books).not_compared}
 
-    assert ("pay-above-table", "缺 2026Q3 的「干部报酬与误工补贴」，没有比对") in notes
+    assert ("pay-above-table", "没有干部报酬与误工补贴（2026Q3），没有比对") in notes
     assert any(name == "fund-not-booked" and "2026Q1、2026Q2、2026Q3" in said for name, said in notes)
 
 

@@ -6,7 +6,6 @@ from generator._internal.audit.flags.find_flags import village_flags
 from generator._internal.audit.flags.registry import RED_FLAGS
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import parties, roster
-from tests.support.flags.registers import table
 
 PAID = ledger("2026-09-20,购水泥,维修养护,,830", "2026-10-18,购砂石,维修养护,,670")
 SEPTEMBER, OCTOBER = (
@@ -21,38 +20,27 @@ def noted(root, files, words, *lines):
 
 
 def test_the_rules_on_officers_say_that_there_is_no_roster(tmp_path):
-    assert noted(tmp_path / "a", PAID, "不知道谁是干部").keys() >= {"officer-builder", "officer-debtor"}
-    assert not noted(tmp_path / "b", PAID | roster(), "不知道谁是干部")
+    assert noted(tmp_path / "a", PAID, "干部名册").keys() >= {"officer-builder", "officer-debtor"}
+    assert not noted(tmp_path / "b", PAID | roster(), "干部名册")
 
 
-def test_a_payment_without_payee_or_approver_is_named(tmp_path):
-    notes = noted(tmp_path, PAID, "没有记下", SEPTEMBER)
-
-    for rule in ("split-spending", "officer-builder", "hospitality", "handler-approves"):
-        assert "「2026年10月 财务收支」第 3 行" in notes[rule] and "9月" not in notes[rule]
+def test_a_payment_without_payee_or_approver_is_counted(tmp_path):
+    assert noted(tmp_path, PAID, "（1 笔）", SEPTEMBER).keys() >= {"split-spending", "handler-approves"}
 
 
 def test_a_ledger_is_told_of_missing_payees_only_if_some_are_missing(tmp_path):
-    assert "split-spending" in noted(tmp_path / "a", PAID, "没有记下收款方")
-    assert not noted(tmp_path / "b", PAID, "没有记下", SEPTEMBER, OCTOBER)
+    assert "split-spending" in noted(tmp_path / "a", PAID, "收款方")
+    assert not noted(tmp_path / "b", PAID, "收款方", SEPTEMBER, OCTOBER)
 
 
 def test_every_rule_on_invoices_says_that_none_was_read(tmp_path):
-    assert noted(tmp_path, PAID, "读得出的发票").keys() == {
+    assert noted(tmp_path, PAID, "电子发票").keys() == {
         one.name for one in RED_FLAGS if "invoice" in one.name
     }
 
 
 def test_the_rules_on_unbooked_money_say_that_a_ledger_has_no_table_beside_it(tmp_path):
     assert noted(tmp_path, PAID, "和账对照的表").keys() == {"income-not-booked", "fund-not-booked"}
-
-
-def test_rent_whose_payer_is_not_on_record_is_named(tmp_path):
-    files = ledger("2026-03-05,收堰塘承包费,发包收入,5600,") | table(
-        "contracts/2026", {"标的": "堰塘", "承包方": "某农户"}
-    )
-
-    assert noted(tmp_path, files, "没有记下交款人").keys() == {"officer-tenant"}
 
 
 def test_an_officer_in_a_second_column_of_payees_is_asked_about(tmp_path):

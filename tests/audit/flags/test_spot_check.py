@@ -30,7 +30,7 @@ def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_
 
     said = village_flags(books).spot_check
 
-    assert "2 笔支出，共 5,045.00 元" in said.sentence
+    assert "2 笔支出（共 5,045.00 元" in said.sentence
     assert said.largest == (
         "「2026年4月 财务收支」第 3 行（4,830.00 元） 付丁某用款",
         "「2026年3月 财务收支」第 3 行（215.00 元） 购打印纸",
@@ -41,7 +41,7 @@ def test_pay_is_left_to_a_spot_check_only_where_there_is_no_table_of_pay(tmp_pat
     with_table = booked(tmp_path / "a", {"cadre_pay/2026Q2.csv": pay(20)}, WAGES)
 
     assert village_flags(with_table).spot_check.largest == ()
-    assert "1 笔支出，共 450.00 元" in village_flags(booked(tmp_path / "b", {}, WAGES)).spot_check.sentence
+    assert "1 笔支出（共 450.00 元" in village_flags(booked(tmp_path / "b", {}, WAGES)).spot_check.sentence
 
 
 def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
@@ -49,11 +49,11 @@ def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
 
     said = village_flags(booked(tmp_path, {}, *entries)).spot_check
 
-    assert "25 笔支出，共 2,275.00 元" in said.sentence
+    assert "25 笔支出（共 2,275.00 元" in said.sentence
     assert len(said.largest) == 20 and said.largest[-1].endswith("（42.00 元） 购第6种用品")
 
 
-def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_find_it(tmp_path):
+def test_one_village_s_report_has_its_spot_check_and_the_county_s_has_none(tmp_path):
     config = load_config(small_county(tmp_path))
 
     one, both = (
@@ -62,7 +62,7 @@ def test_one_village_s_report_has_its_spot_check_and_the_county_s_says_where_to_
     )
 
     assert "金额最大的" in one and "只写一个村名可以看到要抽查" not in one
-    assert "金额最大的" not in both and "只写一个村名可以看到要抽查" in both
+    assert "金额最大的" not in both
 
 
 def test_a_spot_check_prints_no_officers_name(tmp_path):

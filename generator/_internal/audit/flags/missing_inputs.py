@@ -1,4 +1,4 @@
-"""Says which of the names and invoices that a red flag compares a village's records lack altogether."""
+"""Says which of the names and invoices that a red flag compares a village's records lack."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from generator._internal.checks.books.officers import officers_of
 from generator._internal.checks.books.parties import parties_of
 from generator._internal.checks.books.village_books import Books
 from generator._internal.messages import _
+from generator._internal.records.party_file import Parties
 
 _ON_OFFICERS = ("officer-builder", "officer-debtor", "officer-tenant", "officer-on-welfare")
 _ON_PAYEES = ("split-spending", "paid-again", "officer-builder", "officer-debtor", "paid-to-other")
@@ -19,14 +20,27 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
     """Yield what the red flag called ``rule`` lacks, as nouns."""
     if not books.payments:
         return
-    parties = (parties_of(books, one) for one in books.payments if books.package.parties)
     if rule in _ON_OFFICERS and not officers_of(books):
         yield _("干部名册")
-    if rule in _ON_PAYEES and not any(one.payee for one in parties):
-        yield _("收款方")
-    if rule == "handler-approves" and not any(one.handler and one.approver for one in parties):
-        yield _("经办人和审批人")
+    if rule in _ON_PAYEES and (count := sum(not one.payee for one in books.once(_parties))):
+        yield _of_some(_("收款方"), count, books)
+    if rule == "handler-approves" and (
+        count := sum(not (one.handler and one.approver) for one in books.once(_parties))
+    ):
+        yield _of_some(_("经办人和审批人"), count, books)
+    if rule in ("income-not-booked", "fund-not-booked") and books.has_only_ledger:
+        yield _("可以和账对照的表")
     if rule.startswith("invoice-") and not books.once(read_invoices):
         yield _("电子发票")
     if rule == "cash-above-limit" and books.once(undivided_months):
         yield _("单列的现金账")
+
+
+def _parties(books: Books) -> list[Parties]:
+    return [parties_of(books, one) for one in books.payments]
+
+
+def _of_some(names: str, count: int, books: Books) -> str:
+    return (
+        names if count == len(books.payments) else _("{names}（{count} 笔）").format(names=names, count=count)
+    )

@@ -145,17 +145,6 @@ class RedFlag(ABC):
         """Return the note that something of this village could not be compared."""
         return NotCompared(self.name, books.village.slug, reason, amount)
 
-    def unproved(
-        self, books: Books, reason: str, rows: Sequence[tuple[Row, Decimal | None]]
-    ) -> Iterator[NotCompared]:
-        """Yield one note for the ``rows``, each with its money, that are let pass on words alone."""
-        if len(rows) > MOST_NOTED:
-            rows = sorted(rows, key=lambda one: -(one[1] or 0))
-        if rows:
-            where = _("见{rows}。").format(rows=title_of_rows([row for row, _amount in rows], MOST_NOTED))
-            total = sum((amount for _row, amount in rows if amount), Decimal(0))
-            yield NotCompared(self.name, books.village.slug, reason + where, total or None)
-
 
 def _earliest(rows: Sequence[Row]) -> Row:
     """Return the first row, or if that is the ledger's its earliest, which later payments do not displace."""

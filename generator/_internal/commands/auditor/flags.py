@@ -138,7 +138,8 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
 
 def _note(found: CountyFlags, step: Step) -> None:
     """Add a step to its village's file, also if the flag is gone; raises UsageError."""
-    flag, before = next((one for one in found.flags() if one[0].id == step.id), (None, None))
+    gaps = ((gap, None) for slug in found.villages for gap in found.unseen(slug).gaps)
+    flag, before = next((one for one in chain(found.flags(), gaps) if one[0].id == step.id), (None, None))
     slugs = [flag.village] if flag else [slug for slug, gone in found.gone if gone.id == step.id]
     if not slugs and len(found.villages) > 1:
         problem = _("现在没有编号是 {id} 的疑点。请核对编号；它不再出现而仍要记下的，请加上 --village")
