@@ -36,7 +36,7 @@ class FlaggedRow(NamedTuple):
     receipts: tuple[str, ...] = ()
     unsealed: str = ""
     beside: str = ""
-    lead_column: str = "摘要"
+    lead_column: str = ""
 
     @property
     def lead(self) -> str:

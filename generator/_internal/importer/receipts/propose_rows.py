@@ -9,7 +9,6 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.books.named_party import is_named, is_unlike_seller
-from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.invoices.invoice import Invoice
@@ -92,16 +91,19 @@ def payments_in(
     """Return the uncancelled payments of a ledger's bytes; ``parties`` is its private file of payees."""
     names, payments, keys = [field.name for field in schema.fields], [], []
     roles = ("date", "lead", "expense", ROLE, "entity", "category")
-    entries, places = list[tuple[Decimal, str, str, str, date | None]](), []
+    alike, cancelled = dict[object, list[int]](), set[int]()
     for row in parse_table_rows(content, schema, f"{stem}.csv") or ():
         cells = dict(zip(names, row, strict=True))
         written, summary, paid, receipts, entity, category = (
             cells.get(schema.name_of(role) or "", "") for role in roles
         )
         day, amount, key = day_in(written), amount_in(paid), key_of(schema, cells)
-        entries.append((amount or Decimal(0), entity, category, summary, day))
+        same = alike.setdefault((abs(amount or 0), entity, category), [])
+        # Which of several equal payments was taken back is left to the clerk.
+        if amount and amount < 0 and len(same) == 1:
+            cancelled.add(same.pop())
         if day and amount and amount > 0 and key:
-            places.append(len(entries) - 1)
+            same.append(len(payments))
             numbers = numbers_of(
                 one for receipt in receipts_in(receipts) for one in known.get(receipt.sha256, ())
             )
@@ -111,8 +113,7 @@ def payments_in(
     lines = read_party_lines(parties, payments[0].day.year) if parties and payments else None
     for index, named in fit_lines(lines or (), keys)[0].items():
         payments[index] = replace(payments[index], payee=named.payee)
-    cancelled = reversals_in(entries).cancelled
-    return [payment for payment, at in zip(payments, places, strict=True) if at not in cancelled]
+    return [payment for at, payment in enumerate(payments) if at not in cancelled]
 
 
 def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[Payment]) -> list[Proposal]:

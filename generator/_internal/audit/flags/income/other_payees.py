@@ -41,7 +41,9 @@ class PaidToOther(RedFlag):
             yield from paid_to_others(self, books, one, subject_of_sum(one.stated))
 
 
-def paid_to_others(red_flag: RedFlag, books: Books, one: BookedSum, subject: str) -> Iterator[Flag]:
+def paid_to_others(
+    red_flag: RedFlag, books: Books, one: BookedSum, subject: str
+) -> Iterator[Flag | NotCompared]:
     """Yield a flag on the payments of a sum whose recorded payee is plainly not its party."""
     party = one.stated.things[0].party
     if NO_PARTY.fullmatch(party_of(party)) or is_description(party) or party.startswith("本村"):
@@ -57,7 +59,11 @@ def paid_to_others(red_flag: RedFlag, books: Books, one: BookedSum, subject: str
             [*(entry.row for entry in asked), one.stated.row],
             not asked.keys() <= one.linked.keys(),
         )
-        yield red_flag.flag(rows, total(asked), said, subject=subject, is_likely=is_likely)
+        # Beside payments to the right party, another payee speaks against the guess.
+        if len(asked) < len(paid) and asked.keys().isdisjoint(one.linked):
+            yield red_flag.gap(rows, total(asked), said, subject=subject)
+        else:
+            yield red_flag.flag(rows, total(asked), said, subject=subject, is_likely=is_likely)
 
 
 def _is_other(books: Books, payee: str, party: str) -> bool:
