@@ -13,7 +13,7 @@ fields:
   - {name: 到会妇女, type: integer, unit: 人, example: "14", constraints: {minimum: "0"}}
   - {name: 决议, type: string, example: 同意清淤，用工和租水泵合计不超过 3000 元。, role: text, constraints: {required: true, maxLength: 2000}}
   - {name: 落实期限, type: date, example: "2026-08-10"}
-  - {name: 变更, type: string, role: changes, optional: true, description: 改了以前哪一份通知或决议的，写那一份，如 notice/2026-08-03--water, constraints: {maxLength: 200}}
+  - {name: 变更, type: string, role: changes, optional: true, description: 这一份改了以前的哪一份通知或决议, constraints: {maxLength: 200}}
 parts:
   表决:
     title: 表决

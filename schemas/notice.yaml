@@ -7,7 +7,7 @@ fields:
   - {name: 发布, type: string, example: 村民委员会, constraints: {required: true}}
   - {name: 截止日, type: date, example: "2026-08-20", description: 要村民在哪天以前报名、办理或来开会的，写那一天；首页会提前告诉大家}
   - {name: 举行日, type: date, role: event_day, optional: true, description: 开会、停水、体检这样的事在哪一天}
-  - {name: 变更, type: string, role: changes, optional: true, description: 改了以前哪一份通知或决议的，写那一份，如 notice/2026-08-03--water, constraints: {maxLength: 200}}
+  - {name: 变更, type: string, role: changes, optional: true, description: 这一份改了以前的哪一份通知或决议, constraints: {maxLength: 200}}
   - {name: 正文, type: string, example: 8 月 5 日上午停水清淤，请提前备水。, role: text, constraints: {required: true, maxLength: 4000}}
 disclosure:
   document: true

@@ -13,8 +13,8 @@ from generator._internal.importer.cell_findings import HIDDEN, CellFinding, Skip
 from generator._internal.importer.documents.fields.document_account import SourceLine
 from generator._internal.importer.prove.verdict import TableVerdict
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.write.cite_things import LinkOffer
 from generator._internal.importer.write.import_target import ImportState, TargetFile
+from generator._internal.importer.write.link_entries import LinkOffer
 from generator._internal.importer.write.register_entry import DraftRegisterLine, register_line_text
 from generator._internal.importer.write.table_csv import header_of
 from generator._internal.model.finding import Finding, Place

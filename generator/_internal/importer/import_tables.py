@@ -12,6 +12,7 @@ from functools import cache
 from pathlib import Path
 
 from generator._internal.checks.arithmetic.derived_cells import complete_package
+from generator._internal.checks.books.village_books import Books
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import ColumnMapping
@@ -44,15 +45,21 @@ from generator._internal.importer.recognise.last_balances import (
     rows_in,
 )
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.published_rows import rows_by_day
+from generator._internal.importer.recognise.published_rows import Cells, rows_by_day
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
 from generator._internal.importer.recognise.rows.row_answers import answers_for
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
-from generator._internal.importer.write.cite_things import LinkKey, LinkOffer, citable_things, with_citations
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, path_of, target_of
 from generator._internal.importer.write.keep_numbers import with_kept_numbers
 from generator._internal.importer.write.keep_parties import keep_parties
+from generator._internal.importer.write.link_entries import (
+    LinkKey,
+    LinkOffer,
+    LinkQuestions,
+    with_published_links,
+)
+from generator._internal.importer.write.link_ledger import LINKED_ITEMS, linkable_package, offer_findings
 from generator._internal.importer.write.masked_wording import with_masked_names
 from generator._internal.importer.write.register_entry import entry_for, open_finding, register_path
 from generator._internal.importer.write.row_limit import with_row_limit
@@ -80,7 +87,7 @@ class ImportOptions:
     ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
     confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
     sheet and cell; ``figures`` are read from the passbook or the payment order. ``links`` are the
-    answers about entries that name a project or a contract; with None, no link is offered.
+    answers about what entries belong to; with None, the guesses are reported as findings.
     """
 
     asked: GivenIdentity = field(default_factory=GivenIdentity)
@@ -190,15 +197,37 @@ def import_tables(
                 parsed.append((file, _with_checked_identity(draft, edited, identity, options)))
     joined = joined_tables(parsed, context.closings, lambda finished: carried_over(finished, packages))
     closings = closings_of([draft for _file, draft in joined], context.closings)
+
+    def linked(file: str, sheet: ParsedTable) -> tuple[ParsedTable, list[CellFinding], tuple[LinkOffer, ...]]:
+        village, referred = sheet.village, context.referred(sheet.village, sheet.item, sheet.stem)
+        if sheet.item.name != LEDGER:
+            return *_as_stored(file, sheet, config, options, as_of, referred), ()
+        published = _published(sheet, read_package(village), config, options)
+        draft = with_published_links(sheet, published) if published and not options.has_own_files else sheet
+        draft, findings = _as_stored(file, draft, config, options, as_of, referred)
+        others = (
+            with_kept_numbers(other, config, (), _reverted(other, config, options))
+            for _file, other in joined
+            if other.village == village and other.item.name in LINKED_ITEMS and other.is_sound
+        )
+        package = linkable_package(draft, others, packages(village), config) if draft.is_sound else None
+        if package is None:
+            return draft, findings, ()
+        books, remembered = Books(package, config, as_of), context.answers(village, LEDGER)
+        draft, offers = LinkQuestions(
+            draft, sheet.records, books, options.links or {}, remembered, published
+        ).settle()
+        return draft, findings, offers
+
     for file, draft in joined:
         if draft.says_nothing:
             _add_empty_period(file, draft, config, report, hides)
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
-        proved, links = _with_links(proved, joined, read_package, config, options)
-        referred = context.referred(proved.village, proved.item, proved.stem)
-        if table := _add_table(file, proved, verdict, config, options, report, as_of, referred):
+        proved, kept_findings, links = linked(file, proved)
+        if table := _add_table(file, proved, verdict, config, options, report, as_of, kept_findings):
             table.links = links
+            table.findings += offer_findings(proved, links if options.links is None else ())
             if options.renews_commitments and _needs_commitment(table, read_package):
                 table.target = replace(table.target, state=ImportState.DIFFERENT)
                 table.state = ImportState.REPLACED
@@ -248,25 +277,31 @@ def _with_following_balances(workbook: Workbook, options: ImportOptions, config:
     return replace(workbook, grids=tuple(grids))
 
 
-def _with_links(
+def _published(
+    draft: ParsedTable, package: Package, config: CountyConfig, options: ImportOptions
+) -> Mapping[str, Sequence[Cells]]:
+    """Return by day the rows of the ledger that ``draft`` corrects, or that was taken back."""
+    if content := _reverted(draft, config, options):
+        return rows_by_day([read_csv(content, "", TableReader(draft.item.schema))[0]])
+    return rows_by_day(one.table for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+
+
+def _as_stored(
+    file: str,
     draft: ParsedTable,
-    joined: Sequence[tuple[str, ParsedTable]],
-    read_package: Callable[[Village], Package],
     config: CountyConfig,
     options: ImportOptions,
-) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
-    if options.links is None or draft.item.layout != "ledger":
-        return draft, ()
-    new = (
-        with_kept_numbers(other, config, (), _reverted(other, config, options))
-        for _file, other in joined
-        if other.item.things and other.is_sound
+    as_of: date,
+    referred: Collection[str],
+) -> tuple[ParsedTable, list[CellFinding]]:
+    """Return ``draft`` with the wording, numbers and optional columns of the table that it corrects."""
+    draft = with_row_limit(draft, file)
+    draft = with_masked_names(draft, config, as_of) if options.masks_names else draft
+    draft = with_kept_numbers(
+        draft, config, referred, _reverted(draft, config, options), is_own_file=options.has_own_files
     )
-    package = read_package(draft.village)
-    published = next((r.table for r in package.of_item(draft.item.name) if r.stem == draft.stem), None)
-    if content := _reverted(draft, config, options):
-        published = read_csv(content, "", TableReader(draft.item.schema))[0]
-    return with_citations(draft, citable_things(draft, package, new), options.links, published)
+    draft, findings = with_kept_receipts(draft, config)
+    return draft, [*findings, *unmoved_receipt_findings(draft, config)]
 
 
 def _reverted(draft: ParsedTable, config: CountyConfig, options: ImportOptions) -> bytes | None:
@@ -315,20 +350,11 @@ def _add_table(
     options: ImportOptions,
     report: ImportReport,
     as_of: date,
-    referred: Collection[str],
+    kept_findings: Sequence[CellFinding],
 ) -> ImportedTable | None:
-    def worded(table: ParsedTable) -> ParsedTable:
-        return with_masked_names(table, config, as_of) if options.masks_names else table
-
-    # First so that rows match the stored ones, and again for the captions of receipts.
-    draft = worded(with_row_limit(draft, file))
-    draft = with_kept_numbers(
-        draft, config, referred, _reverted(draft, config, options), is_own_file=options.has_own_files
-    )
-    draft, kept_findings = with_kept_receipts(draft, config)
-    kept_findings += unmoved_receipt_findings(draft, config)
     draft, new_findings = with_new_receipts(draft, options.receipts, config, file)
-    draft = worded(draft)
+    # Again, for the captions of receipts.
+    draft = with_masked_names(draft, config, as_of) if options.masks_names else draft
     target = target_of(draft, config)
     if target is None:
         finding = Finding.of("sheet-no-private-root", Place(file), item=draft.item.title)

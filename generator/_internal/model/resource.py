@@ -178,6 +178,8 @@ class Package:
     # The public record of months that agree with the bank; and, for no public page, the bank's files.
     marks: bytes = field(default=b"", repr=False)
     bank_files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+    # The private file of links that were stated after publication.
+    links: bytes = field(default=b"", repr=False)
 
     def of_item(self, item: str) -> list[Resource]:
         """Return the item's resources, oldest first."""

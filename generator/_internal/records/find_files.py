@@ -28,6 +28,8 @@ TOWNSHIP = "_township"
 ANSWERS = "answers.yaml"
 # What was asked and answered about a village's flags, and the files of the answers; they lie beside it.
 FLAG_LOG, FLAG_FILES = "flags.csv", "_flags"
+# What published entries were later said to belong to.
+LINKS = "links.csv"
 # The folder beside them that holds what was read from invoices.
 INVOICES = "_invoices"
 RESERVED_SLUGS = frozenset(
@@ -60,11 +62,12 @@ class VillageFiles:
     parties: tuple[SourceFile, ...] = ()
     bank: tuple[SourceFile, ...] = ()
     invoices: tuple[SourceFile, ...] = ()
+    links: SourceFile | None = None
 
     @property
     def all_files(self) -> list[SourceFile]:
         """Return the records, list commitments, salts and parties, then publications.csv and village.yaml."""
-        own = filter(None, (self.publications, self.village_file))
+        own = filter(None, (self.links, self.publications, self.village_file))
         return [*self.files, *self.commitments, *self.parties, *self.bank, *self.invoices, *own]
 
 
@@ -208,6 +211,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
     publications: SourceFile | None = None
     village_file: SourceFile | None = None
     invoices: tuple[SourceFile, ...] = ()
+    links: SourceFile | None = None
     roots = [(config.settings.content / village.folder, False)]
     if config.settings.private_content is not None:
         roots.append((config.settings.private_content / village.folder, True))
@@ -242,6 +246,8 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 village_file = SourceFile(
                     entry.path, config.display_path(Path(entry.path)), "", entry.name, False
                 )
+            elif entry.name == LINKS and is_private:
+                links = SourceFile(entry.path, config.display_path(Path(entry.path)), "", entry.name, True)
             elif entry.name not in (ANSWERS, FLAG_LOG) or not is_private:
                 findings.append(_unexpected(entry.path, config))
     commitments = tuple(file for file in files if file.is_commitment)
@@ -260,6 +266,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
         parties,
         tuple(bank),
         invoices,
+        links,
     )
 
 

@@ -22,6 +22,7 @@ from generator._internal.records.commitment_file import read_commitment, read_sa
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.find_files import VillageFiles, list_files
+from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
@@ -75,7 +76,11 @@ class PackageReader:
             marks = _content(file)
             findings += mark_findings(marks, file.display_path)
         bank = {file.name: _content(file) for file in listing.bank if file.is_private}
-        return Package(village, apart, publications, tuple(findings), path, register, parties, marks, bank)
+        links = _content(listing.links) if listing.links else b""
+        findings += link_findings(links, listing.links.display_path) if listing.links else ()
+        return Package(
+            village, apart, publications, tuple(findings), path, register, parties, marks, bank, links
+        )
 
     def read_publications(self, village: Village) -> tuple[Publication, ...]:
         """Return the lines of the village's register that can be used; nothing else is read."""

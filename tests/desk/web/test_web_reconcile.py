@@ -140,7 +140,7 @@ def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
     page = on_card(clerk, page, "links", "link", act=act)
 
     (table,) = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).tables
-    assert ("付三组道路硬化工程款（项目 2026-02）" in table.target.content.decode()) == is_linked
+    assert table.rows()[-1].get("关联") == ("项目 2026-02" if is_linked else None)
     assert ("的吗" in page.text) == (not act)
     if is_linked:
         key = work_of(page)[-16:]

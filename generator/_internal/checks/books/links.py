@@ -22,6 +22,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.config.yaml_reader import read_any
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
+from generator._internal.records.link_file import LinkedEntry, read_links
 
 # So much of a name must stand in a summary.
 _NAMED = 0.6
@@ -29,7 +30,21 @@ _NAMED = 0.6
 
 def stated_cell(books: Books, entry: LedgerEntry, role: str) -> str:
     """Return what the clerk has stated of ``entry`` in the column that plays ``role``."""
-    return entry.row.role(role)
+    cell = entry.row.role(role)
+    if cell or not books.package.links:
+        return cell
+    return books.once(later_links).get(linked_entry(entry), {}).get(role, "")
+
+
+def later_links(books: Books) -> Mapping[LinkedEntry, dict[str, str]]:
+    """Return what was stated after publication; ask through ``books.once``."""
+    return read_links(books.package.links)
+
+
+def linked_entry(entry: LedgerEntry) -> LinkedEntry:
+    """Return what the private file of links calls ``entry``."""
+    number = "".join(map(entry.row.text, entry.row.table.schema.primary_key))
+    return LinkedEntry(number.lstrip("0"), entry.day, entry.booked)
 
 
 class Link:

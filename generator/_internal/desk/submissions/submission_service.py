@@ -495,11 +495,11 @@ class SubmissionService:
         return self._postings.unposted(is_wanted)
 
     def write_evidence(
-        self, make: Callable[[], Mapping[Path, bytes | None]], role: str, moment: datetime
+        self, make: Callable[[], Mapping[Path, bytes | None]], role: str, moment: datetime, subject: str = ""
     ) -> None:
-        """Commit the bank's files and marks that ``make`` returns; no other write comes between the two."""
+        """Commit the bank's files, or others, that ``make`` returns; no other write comes between the two."""
         with self._locked():
-            write_directly(self._record_roots, make(), _("银行对账"), CommitAuthor(role, moment))
+            write_directly(self._record_roots, make(), subject or _("银行对账"), CommitAuthor(role, moment))
 
     def push(self) -> str:
         """Push the main branch and the waiting submissions, and return a message for the user."""

@@ -24,7 +24,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.scan_git import scan_range
-from generator._internal.records.find_files import FLAG_LOG
+from generator._internal.records.find_files import FLAG_LOG, LINKS
 from generator._internal.server.push.review_signatures import SIGNERS, unsigned_changes
 from generator._internal.server.push.reviewer_changes import permitted_lists
 
@@ -238,7 +238,7 @@ class RemoteMerge:
             touched, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
             path = repository.repo_root / name
-            is_line_list = name.endswith(("/publications.csv", f"/{FLAG_LOG}", PEOPLE, SIGNERS))
+            is_line_list = name.endswith(("/publications.csv", f"/{FLAG_LOG}", f"/{LINKS}", PEOPLE, SIGNERS))
             if self._record_roots.is_mapping(path):
                 continue
             both = None

@@ -35,6 +35,7 @@ from generator._internal.desk.web.routes.document_routes import document
 from generator._internal.desk.web.routes.enrolment_routes import enrolments
 from generator._internal.desk.web.routes.home_routes import home
 from generator._internal.desk.web.routes.invoice_routes import invoices
+from generator._internal.desk.web.routes.link_routes import links
 from generator._internal.desk.web.routes.nothing_routes import nothing
 from generator._internal.desk.web.routes.picture_routes import covers, pictures
 from generator._internal.desk.web.routes.preview_routes import preview
@@ -90,6 +91,7 @@ def create_app(context: AppContext) -> Flask:
     app.after_request(_add_security_headers)
     app.context_processor(_template_globals)
     for blueprint in (
+        links,
         home,
         sheet,
         answers,

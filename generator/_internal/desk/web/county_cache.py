@@ -95,7 +95,9 @@ def village_stats(village: Village, config: CountyConfig) -> FileStats:
     """Return path, modification time and size of each file of ``village``."""
     listing = list_files(village, config)
     files = [*listing.files, *listing.commitments, *listing.bank]
-    files += [file for file in (listing.publications, listing.village_file) if file is not None]
+    files += [
+        file for file in (listing.publications, listing.village_file, listing.links) if file is not None
+    ]
     return tuple(_stat(file.path) for file in files)
 
 

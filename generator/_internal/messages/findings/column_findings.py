@@ -230,6 +230,14 @@ HEADINGS: dict[str, Wording] = {
         in_sheet=N_("请核对；不对的，改这一格"),
         example="表.xlsx 第 5 行「类别」 | column=类别 | value=其他支出 | guess=；像是「押金」",
     ),
+    "sheet-link-likely": Wording(
+        N_("这一笔的「{column}」像是「{value}」，没有替您填"),
+        N_('是的，用 --map "{column}:这一行的摘要={value}" 写明；不是的，等号后写「无」。会记住'),
+        "warning",
+        at_desk=N_("是的，请在「{column}」一列写明"),
+        in_sheet=N_("是的，请在「{column}」一列写明"),
+        example="表.xlsx 第 5 行 | column=关联 | value=合同 2024-03",
+    ),
     "sheet-balance-reckoned": Wording(
         N_("表里没有写的「{column}」，从上期余额起逐笔算出来了"),
         N_("请与存折、现金核对"),

@@ -123,6 +123,12 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="finance/2026-02.parties.csv",
     ),
+    "links-unread": Wording(
+        N_("补记的这一行读不出来，没有用上"),
+        N_("各列依次是{columns}；日期写成 2026-09-03，金额只写数字"),
+        "warning",
+        example="links.csv 第 2 行 | columns=序号、日期、金额、关联、决议、填写人、填写日",
+    ),
     "changed-record-missing": Wording(
         N_("「{column}」写的那一份，本村的记录里没有"),
         N_("请写被改的那一份的文件夹和文件名，如 notice/2026-08-03--water"),

@@ -25,7 +25,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import CHINA
 from generator._internal.privacy.redact.expire_lists import last_days_of_files
 from generator._internal.programs.restic import Restic, without_password
-from generator._internal.records.find_files import FLAG_LOG, walk_county
+from generator._internal.records.find_files import FLAG_LOG, LINKS, walk_county
 from generator._internal.records.receipt_store import ReceiptFolder, look_up, stored_of
 from generator._internal.server.backups import backup_state as parts
 from generator._internal.server.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
@@ -204,7 +204,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
     return BackupSummary(
         log_lines=0,
         lists=sum(
-            path.name != FLAG_LOG and path.parent.name != BANK_FOLDER
+            path.name not in (FLAG_LOG, LINKS) and path.parent.name != BANK_FOLDER
             for path in folder.rglob("*.[cC][sS][vV]")
         ),
         expired=expired,

@@ -51,6 +51,9 @@ ROUTE_ACTIONS = {
     "rows.save": Action.PREPARE,
     "contacts.show": Action.PREPARE,
     "contacts.hand_in": Action.PREPARE,
+    "links.show": Action.PREPARE,
+    "links.of_village": Action.PREPARE,
+    "links.state": Action.PREPARE,
     # Receipts and pictures
     "receipts.show": Action.PREPARE,
     "receipts.attach": Action.PREPARE,

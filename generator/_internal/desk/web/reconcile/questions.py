@@ -33,8 +33,8 @@ from generator._internal.importer.recognise.answers.saved_answers import wording
 from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
 from generator._internal.importer.recognise.rows.make_lines import ledger_sides
 from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.write.cite_things import LinkOffer
 from generator._internal.importer.write.import_target import ImportState
+from generator._internal.importer.write.link_entries import LinkOffer
 from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
 
 
@@ -160,7 +160,7 @@ def _about_tables(
             if offer.is_accepted is None and (record.file, record.sheet) == (tab.file, tab.sheet):
                 summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
-                key = (tab.file, tab.sheet, offer.name)
+                key = offer.key_of(offer.choice)
                 yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
 
 

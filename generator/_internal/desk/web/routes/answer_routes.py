@@ -82,7 +82,7 @@ def names(key: str) -> Response:
 
 @answers.post("/works/<key>/links")
 def link(key: str) -> Response:
-    """Store whether an entry belongs to the project or contract that it names, or take that back."""
+    """Store which thing or meeting an entry belongs to, if any, or take that back."""
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -91,7 +91,7 @@ def link(key: str) -> Response:
         if form.get("act") not in ("yes", "no"):
             return replace(upload, links=links)
         offers = (offer for table in context.read(upload).report.placed for offer in table.links)
-        if named not in ((offer.record.file, offer.record.sheet, offer.name) for offer in offers):
+        if named not in (offer.key_of(choice) for offer in offers for choice in offer.choices):
             raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
         return replace(upload, links={**links, named: form["act"] == "yes"})
 

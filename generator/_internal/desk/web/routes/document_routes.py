@@ -22,7 +22,7 @@ from generator._internal.desk.web.form_input import BadFormError, text_field, up
 from generator._internal.desk.web.import_cache import ImportedUpload, document_draft
 from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
 from generator._internal.desk.web.rows.row_form import row_page
-from generator._internal.desk.web.rows.thing_choice import thing_choice, with_link
+from generator._internal.desk.web.rows.thing_choice import choices_by_role, thing_choice, with_link
 from generator._internal.desk.web.table_location import (
     default_location,
     document_items,
@@ -96,6 +96,9 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(context, item, hints),
         source=source,
+        named=choices_by_role(context, village, item, "--".join(filter(None, (hints.period, hints.slug))))
+        if village
+        else {},
         things=thing_choice(context, village, item, fields) if village else None,
     )
 

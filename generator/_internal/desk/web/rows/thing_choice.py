@@ -1,6 +1,6 @@
 """The choice in a form that links a document or a row to a project or a contract (a "thing").
 
-The link is a citation such as 「（项目 2026-01）」 in one of its texts, the same that a person could type.
+Where the schema has no field for it, the link is a citation such as 「（项目 2026-01）」 in one of its texts.
 """
 
 from __future__ import annotations
@@ -9,6 +9,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from generator._internal.checks.books.things import things_of
+from generator._internal.checks.books.village_books import Books
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.form_input import text_field
 from generator._internal.desk.web.rows.row_drafts import TablesSoFar
@@ -48,7 +50,7 @@ def thing_choice(
     """Return the choice for a form filled with ``fields``; None where there is nothing to link to."""
     snapshot, column = context.snapshot(), link_column(item)
     others = [other for other in table_items(snapshot) if other.things and other.name != item.name]
-    if column is None or not others:
+    if column is None or not others or any(field.role == "link" for field in item.all_fields):
         return None
     tables, words = TablesSoFar(context.office, snapshot.config), "\n".join(fields.values())
     groups, chosen, named = [], "", []
@@ -70,6 +72,35 @@ def thing_choice(
         if choices:
             groups.append(ChoiceGroup(other.title, tuple(choices)))
     return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named)) if groups else None
+
+
+def choices_by_role(
+    context: AppContext, village: Village, item: DisclosureItem, stem: str
+) -> dict[str, dict[str, str]]:
+    """Return what the fields 关联 and 变更 of the document ``stem`` may name, each value with its title."""
+    if not any(field.role in ("link", "changes") for field in item.all_fields):
+        return {}
+    snapshot, package = context.snapshot(), context.package_of(village)
+    books = Books(package, snapshot.config, context.day(snapshot))
+    things = {str(thing.ref): f"{thing.ref} {thing.name}" for thing in things_of(books).all}
+    # Also those that still wait for approval.
+    tables = TablesSoFar(context.office, snapshot.config)
+    for other in filter(is_kept_by_row, table_items(snapshot)):
+        if (rule := other.things) is None or not rule.cited:
+            continue
+        for _draft, row in tables.rows(village, other):
+            ref = f"{rule.cited} {row[rule.key]}"
+            things.setdefault(ref, f"{ref} {row.get(other.schema.name_of('lead') or '', '')}")
+    changeable = dict.fromkeys(
+        one.item.name for one in package.resources if one.item.schema.name_of("changes")
+    )
+    rows = sorted((row for name in changeable for row in books.rows(name)), key=lambda row: row.resource.stem)
+    records = {
+        f"{row.resource.item.name}/{row.resource.stem}": f"{row.resource.period.title} {row.role('lead')}"
+        for row in reversed(rows)
+    }
+    records.pop(f"{item.name}/{stem}", None)
+    return {"link": things, "changes": records}
 
 
 def with_link(item: DisclosureItem, fields: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:

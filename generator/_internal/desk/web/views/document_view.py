@@ -38,6 +38,7 @@ class FieldView:
     is_required: bool
     messages: tuple[str, ...]
     is_wrong: bool
+    role: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +156,7 @@ def field_view(field: Field, name: str, text: str, by_field: FindingsByField, ti
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
+        role=field.role,
         messages=tuple(map(finding_text, findings)),
         is_wrong=any(finding.finding.is_error for finding in findings),
     )

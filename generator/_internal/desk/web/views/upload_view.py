@@ -271,7 +271,7 @@ def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, 
         if is_here and (record.row + 1, record.cells[category]) in guesses:
             summary = record.cells[lead]
             for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):
-                summary = summary.replace(offer.thing.citation, "")
+                summary = summary.replace(f"（{offer.choice.name}）", "")
             yield record, summary
 
 

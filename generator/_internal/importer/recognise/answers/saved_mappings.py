@@ -126,6 +126,7 @@ class SavedMappings:
     def _public_values(self, village: Village, item: str) -> dict[tuple[str, str], str]:
         public, fields, answers = {}, self._fields(item), self.answers.of(village, item)
         kind = self._latest(item).schema.name_of("category")
+        links = [self._latest(item).schema.name_of(role) for role in ("link", "meeting")]
         summaries = {
             wording
             for topic, learnt in answers.learnt.items()
@@ -133,7 +134,7 @@ class SavedMappings:
             for wording in learnt
         }
         for (name, spelling), word in self._new.values.items():
-            if name not in fields or wording_of(spelling) in summaries:
+            if name not in fields or name in links or wording_of(spelling) in summaries:
                 continue
             # Any wording of a ledger's category may hold a name, however short: 老张工钱.
             if not (self._latest(item).suggested and name == kind) and not _may_identify_person(spelling):

@@ -1,0 +1,113 @@
+"""Routes on which a clerk says what a published entry belongs to, without correcting its month."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from flask import Blueprint, abort, flash, redirect, render_template, request
+from werkzeug.wrappers import Response
+
+from generator._internal.checks.books.link_choices import is_worth_asking, link_choices
+from generator._internal.checks.books.links import later_links, linked_entry, links_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.figures import money
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.messages import _
+from generator._internal.model.village import distinct_names
+from generator._internal.records.find_files import LINKS
+from generator._internal.records.link_file import with_line
+
+links = Blueprint("links", __name__)
+
+
+def _books(slug: str) -> Books:
+    context = current_context()
+    snapshot = context.snapshot()
+    village, day = snapshot.county.village_named(slug) or abort(404), context.day(snapshot)
+    return Books(context.statuses.checked(village, snapshot, day).package, snapshot.config, day)
+
+
+def _name(entry: LedgerEntry) -> str:
+    return " ".join(map(str, linked_entry(entry)))
+
+
+def _lines_with_gaps(books: Books) -> set[tuple[str, int]]:
+    context = current_context()
+    worklist = context.flags.worklist(
+        context.whole_county(),
+        books.as_of,
+        context.statuses.checked,
+        lambda one: one == books.village,
+        is_alone=True,
+    )
+    return {
+        (row.file, row.line) for gap in worklist.gaps.get(books.village.slug, ()) for row in gap.flag.rows
+    }
+
+
+@links.get("/links")
+def show() -> Response | str:
+    """List the account's villages, or go to its only one."""
+    county = current_context().snapshot().county
+    villages = [village for village in county.villages if village.kind in ("village", "community")]
+    if len(villages) == 1:
+        return redirect(f"/links/{villages[0].slug}")
+    return render_template(
+        "links.html.j2", villages=villages, names=distinct_names(villages, county.townships)
+    )
+
+
+@links.get("/links/<village>")
+def of_village(village: str) -> str:
+    """Show the entries that lack a link, largest first, and those that were linked here."""
+    books = _books(village)
+    gaps, stated = _lines_with_gaps(books), books.once(later_links)
+    entries = sorted((one for one in books.net_entries if one.amount > 0), key=lambda one: -one.amount)
+    asked = (
+        one for one in entries if (one.row.resource.path, one.row.line) in gaps or is_worth_asking(books, one)
+    )
+    return render_template(
+        "links.html.j2",
+        village=books.village,
+        unlinked=[(one, choices) for one in asked if (choices := link_choices(books, one))],
+        linked=[
+            (one, links_of(books)[one]) for one in entries if any(stated.get(linked_entry(one), {}).values())
+        ],
+        name_of=_name,
+        money=money,
+    )
+
+
+@links.post("/links/<village>")
+def state(village: str) -> Response:
+    """Store what an entry belongs to; without a ``link``, take back what was stored."""
+    context, chosen = current_context(), request.form.get("link", "")
+    role = context.role_in({"role": "报账员"})
+
+    def make() -> Mapping[Path, bytes]:
+        books = _books(village)
+        private = books.config.settings.private_content
+        if private is None:
+            raise BadFormError(
+                _("本县没有不公开的文件夹，记不下来。请更正那个月的账，写在「关联」「决议」里。")
+            )
+        entry = next((one for one in books.net_entries if _name(one) == request.form.get("entry")), None)
+        cells = {
+            one.role: one.cell for one in (link_choices(books, entry) if entry else ()) if one.name == chosen
+        }
+        if entry is None or (chosen and not cells):
+            raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
+        before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}
+        content = with_line(
+            books.package.links, linked_entry(entry), before | cells, by=role, day=books.as_of
+        )
+        if content is None:
+            raise BadFormError(_("{file} 的表头读不出来，请管理员先改好。").format(file=LINKS))
+        return {private / books.village.folder / LINKS: content}
+
+    context.office.write_evidence(make, role, context.clock(), _("补记关联"))
+    flash(_("记下了。") if chosen else _("已撤回。"))
+    return redirect(request.path)

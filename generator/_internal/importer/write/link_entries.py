@@ -1,0 +1,213 @@
+"""Offers a ledger's entries the things and meetings that they may belong to, and writes what is confirmed.
+
+Under a schema without the column 关联, a thing is cited in the summary: 「（项目 2026-02）」.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from generator._internal.checks.books.citations import read_refs
+from generator._internal.checks.books.link_choices import MEETING, LinkChoice, is_worth_asking, link_choices
+from generator._internal.checks.books.meetings import meetings_of
+from generator._internal.checks.books.rows import LedgerEntry
+from generator._internal.checks.books.things import things_of
+from generator._internal.checks.books.village_books import Books
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers, wording_of
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.recognise.published_rows import CITATION, Cells, agreed, rows_like
+from generator._internal.importer.recognise.rows.row_records import Record
+
+# File, sheet and ``LinkOffer.name_of`` a choice.
+LinkKey = tuple[str, str, str]
+_MOST_QUESTIONS = 3
+_ROLES = ("link", "meeting")
+# How answers.yaml spells the topic, and the answer "none of these".
+_TOPIC, _NONE = "关联", "无"
+
+
+@dataclass(frozen=True, slots=True)
+class LinkOffer:
+    """An entry as the sheet has it, what it may belong to, and the clerk's answer if there is one.
+
+    An accepted choice stands first. An answer that ``is_earlier``, published or remembered, holds until she
+    says otherwise.
+    """
+
+    record: Record
+    choices: tuple[LinkChoice, ...]
+    is_accepted: bool | None = None
+    is_earlier: bool = False
+
+    @property
+    def choice(self) -> LinkChoice:
+        """Return the accepted choice, or else the likeliest."""
+        return self.choices[0]
+
+    def name_of(self, choice: LinkChoice) -> str:
+        """Return how a form names a choice within its sheet."""
+        return f"{self.record.row + 1}.{self.record.block} {choice.name}"
+
+    def key_of(self, choice: LinkChoice) -> LinkKey:
+        """Return the key of an answer about a choice."""
+        return self.record.file, self.record.sheet, self.name_of(choice)
+
+    def is_of(self, record: Record) -> bool:
+        """Return whether this offer is about the entry that ``record`` was made from."""
+        own = self.record
+        return (own.file, own.sheet, own.row, own.block) == (
+            record.file,
+            record.sheet,
+            record.row,
+            record.block,
+        )
+
+    def answered(self, name: str | None, *, is_earlier: bool = False) -> LinkOffer:
+        """Return the offer with the choice called ``name``, or with none; as it is for any other name."""
+        choices = tuple(sorted(self.choices, key=lambda choice: choice.name != name))
+        is_known = name in (_NONE, choices[0].name)
+        return LinkOffer(self.record, choices, name != _NONE, is_earlier) if is_known else self
+
+
+def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Cells]]) -> ParsedTable:
+    """Return a ledger with the links that its entries are ``published`` with, and that its sheet lacks."""
+    schema = draft.item.schema
+    day, lead = schema.name_of("date") or "", schema.name_of("lead") or ""
+    columns = [
+        name for name in map(schema.name_of, _ROLES) if name and all(name not in own for own in draft.columns)
+    ]
+    by_day: dict[str, list[Record]] = {}
+    for record in draft.records:
+        by_day.setdefault(record.cells.get(day, ""), []).append(record)
+    records = []
+    for record in draft.records:
+        when = record.cells.get(day, "")
+        rows = rows_like(record, published.get(when, ()), schema, by_day[when])
+        kept = {name: cell for name in columns if (cell := agreed(row.get(name, "") for row in rows))}
+        if (summary := agreed(row[lead] for row in rows)) and summary.startswith(f"{record.cells[lead]}（"):
+            kept[lead] = summary
+        records.append(replace(record, cells={**record.cells, **kept}) if kept else record)
+    return replace(draft, records=tuple(records))
+
+
+@dataclass(frozen=True, slots=True)
+class LinkQuestions:
+    """Links the entries of ``draft``, which stands in ``books``; ``sheet`` has them as the clerk wrote them.
+
+    ``answers`` are those of this upload, ``published`` the rows that it corrects.
+    """
+
+    draft: ParsedTable
+    sheet: Sequence[Record]
+    books: Books
+    answers: Mapping[LinkKey, bool]
+    remembered: ItemAnswers
+    published: Mapping[str, Sequence[Cells]]
+
+    def settle(self) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
+        """Return the ledger with the accepted links, and all offers, answered or not."""
+        records, offers, learnt, asked = list(self.draft.records), [], {}, 0
+        entries = (one for one in self.books.entries if one.row.resource.stem == self.draft.stem)
+        for entry in sorted(entries, key=lambda one: -one.amount):
+            at = entry.row.index
+            kept = list(self._kept(entry))
+            for offer in kept:
+                offers.append(offer.answered(self._answer(offer), is_earlier=True))
+                if not offers[-1].is_accepted:
+                    records[at] = self._without(records[at], offer.choice)
+            if not (choices := self._choices(entry)):
+                continue
+            offer = LinkOffer(self.sheet[at], choices)
+            is_named = offer.choice.is_likely and offer.choice.role == "link"
+            # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
+            wording = f"{wording_of(entry.summary)}|{offer.choice.name if is_named else entry.amount}"
+            if not self._is_published(records[at]):
+                offer = offer.answered(self.remembered.answer(_TOPIC, wording), is_earlier=True)
+            is_asked = (
+                not (kept or offer.is_earlier)
+                and asked < _MOST_QUESTIONS
+                and is_worth_asking(self.books, entry)
+            )
+            asked += is_asked
+            if answer := self._answer(offer):
+                offer, learnt[wording] = offer.answered(answer), answer
+            if is_asked or offer.is_accepted is not None:
+                offers.append(offer)
+            if offer.is_accepted:
+                records[at] = self._with(records[at], offer.choice)
+        for wording, answer in learnt.items():
+            self.remembered.learn(_TOPIC, wording, answer)
+        return replace(self.draft, records=tuple(records)), tuple(offers)
+
+    def _column(self, role: str) -> str:
+        return self.draft.item.schema.name_of(role) or ""
+
+    def _is_published(self, record: Record) -> bool:
+        rows = self.published.get(record.cells[self._column("date")], ())
+        return bool(rows_like(record, rows, self.draft.item.schema))
+
+    def _choices(self, entry: LedgerEntry) -> tuple[LinkChoice, ...]:
+        """Return the choices that the schema has a place for."""
+        longest = self.draft.item.schema.field_named(self._column("lead")).constraints.get("maxLength")
+
+        def is_citable(choice: LinkChoice) -> bool:
+            cited = f"（{choice.name}）"
+            return bool(self.books.citations(cited)) and not (
+                longest and len(entry.summary + cited) > longest
+            )
+
+        return tuple(
+            one for one in link_choices(self.books, entry) if self._column(one.role) or is_citable(one)
+        )
+
+    def _kept(self, entry: LedgerEntry) -> Iterator[LinkOffer]:
+        """Yield an accepted offer for each link that an entry has from its published version."""
+        written = self.sheet[entry.row.index]
+        link, meeting = (
+            "" if written.cells.get(self._column(role)) else entry.row.role(role) for role in _ROLES
+        )
+        cited = (
+            name
+            for name in CITATION.findall(entry.summary)
+            if name not in written.cells[self._column("lead")]
+        )
+        things = things_of(self.books).meant(read_refs(link or ";".join(cited)), entry.day)
+        choices = [LinkChoice(*thing.ref, thing.name) for thing in things]
+        for one in meetings_of(self.books).named(meeting, entry.day)[:1]:
+            choices.append(LinkChoice(MEETING, meeting, f"{one.day} {one.title}"))
+        return (LinkOffer(written, (choice,), is_accepted=True, is_earlier=True) for choice in choices)
+
+    def _answer(self, offer: LinkOffer) -> str | None:
+        """Return the name of what she chose in this import, at the desk or with --map."""
+        summary = normalise_label(offer.record.cells[self._column("lead")])
+        given = {
+            (column, normalise_label(cell))
+            for (column, text), cell in self.remembered.given.items()
+            if normalise_label(text) == summary
+        }
+        for choice in offer.choices:
+            if (
+                self.answers.get(offer.key_of(choice))
+                or (self._column(choice.role), normalise_label(choice.cell)) in given
+            ):
+                return choice.name
+        is_refused = any(
+            offer.key_of(one) in self.answers or (self._column(one.role), _NONE) in given
+            for one in offer.choices
+        )
+        return _NONE if is_refused else None
+
+    def _with(self, record: Record, choice: LinkChoice) -> Record:
+        lead, column = self._column("lead"), self._column(choice.role)
+        cell = {column: choice.cell} if column else {lead: f"{record.cells[lead]}（{choice.name}）"}
+        return replace(record, cells={**record.cells, **cell})
+
+    def _without(self, record: Record, choice: LinkChoice) -> Record:
+        lead, column = self._column("lead"), self._column(choice.role)
+        cells = {**record.cells, lead: record.cells[lead].replace(f"（{choice.name}）", "")}
+        if column:
+            refs = map(str, read_refs(cells[column]) if choice.role == "link" else ())
+            cells[column] = "；".join(ref for ref in refs if ref not in (choice.name, choice.key))
+        return replace(record, cells=cells)

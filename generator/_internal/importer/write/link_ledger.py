@@ -1,0 +1,53 @@
+"""Sets an imported ledger among its village's records, so that its entries can be linked to them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from generator._internal.checks.books.citations import ITEM_OF
+from generator._internal.checks.books.meetings import MEETING_ITEMS
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.importer.cell_findings import CellFinding
+from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
+from generator._internal.importer.recognise.parsed_table import ParsedTable
+from generator._internal.importer.write.import_target import path_of
+from generator._internal.importer.write.link_entries import LinkOffer
+from generator._internal.importer.write.table_csv import csv_content
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Package
+
+LINKED_ITEMS = frozenset((*ITEM_OF.values(), *MEETING_ITEMS))
+
+
+def linkable_package(
+    ledger: ParsedTable, others: Iterable[ParsedTable], package: Package, config: CountyConfig
+) -> Package | None:
+    """Return ``ledger`` with the things and meetings, stored or among ``others``; None if there are none."""
+    stored, drafts = tuple(one for one in package.resources if one.item.name in LINKED_ITEMS), list(others)
+    if not stored and not drafts:
+        return None
+    staged = (
+        StagedTable(
+            one.item,
+            one.period,
+            one.slug,
+            config.display_path(path),
+            csv_content(one.item.schema, one.rows, ()),
+        )
+        for one in (ledger, *drafts)
+        if (path := path_of(one, config))
+    )
+    return with_staged(replace(package, resources=stored), staged, ())
+
+
+def offer_findings(ledger: ParsedTable, offers: Iterable[LinkOffer]) -> Iterator[CellFinding]:
+    """Yield the open guesses, as the command line shows them."""
+    for offer in offers:
+        record, choice = offer.record, offer.choice
+        column = ledger.item.schema.name_of(choice.role)
+        if column and offer.is_accepted is None and choice.is_likely:
+            finding = Finding.of(
+                "sheet-link-likely", Place(record.file, record.row + 1), column=column, value=choice.cell
+            )
+            yield CellFinding(finding, record.sheet, is_routine=True)

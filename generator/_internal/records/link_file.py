@@ -1,0 +1,70 @@
+"""Reads and writes the links that were stated after a month was published, in the private content folder.
+
+To write them into the ledger would correct it. Lines are only added, and the last about an entry holds.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.date_parser import read_stored_day
+from generator._internal.formats.csv_text import format_csv, headed_rows
+from generator._internal.model.finding import Finding, Place
+
+HEADER = ("序号", "日期", "金额", "关联", "决议", "填写人", "填写日")
+
+
+class LinkedEntry(NamedTuple):
+    """What a line repeats of its entry. It no longer holds once one of these is corrected."""
+
+    number: str
+    day: date
+    amount: Decimal
+
+
+def read_links(content: bytes) -> dict[LinkedEntry, dict[str, str]]:
+    """Return the stated cells of each entry, by the roles of their columns."""
+    return {entry: {"link": row[3], "meeting": row[4]} for _line, entry, row in _lines(content) if entry}
+
+
+def link_findings(content: bytes, file: str) -> Iterator[Finding]:
+    """Yield a reminder for each line that cannot be read."""
+    for line, entry, _row in _lines(content):
+        if entry is None:
+            yield Finding.of("links-unread", Place(file, line), columns="、".join(HEADER))
+
+
+def with_line(
+    content: bytes, entry: LinkedEntry, cells: dict[str, str], *, by: str, day: date
+) -> bytes | None:
+    """Return the file with one more line; None if it has no headings to put that under."""
+    rows = _rows(content) if content.strip() else [list(HEADER)]
+    line = (*entry, cells.get("link", ""), cells.get("meeting", ""), by, day)
+    return format_csv([*rows, line]).encode() if rows else None
+
+
+def _rows(content: bytes) -> list[list[str]]:
+    found = headed_rows(content, lambda row: tuple(row[: len(HEADER)]) == HEADER)
+    return [[cell.strip() for cell in row] for row in found[0]] if found else []
+
+
+def _lines(content: bytes) -> Iterator[tuple[int, LinkedEntry | None, list[str]]]:
+    rows = _rows(content) if content else []
+    if content.strip() and not rows:
+        yield 1, None, []
+    for line, row in enumerate(rows, start=1):
+        if any(row) and row[0] != HEADER[0]:
+            cells = row + [""] * len(HEADER)
+            yield line, _entry(*cells[:3]), cells
+
+
+def _entry(number: str, written: str, money: str) -> LinkedEntry | None:
+    try:
+        day, amount = read_stored_day(written), read_amount(money)
+    except ValueError:
+        return None
+    return LinkedEntry(number.lstrip("0"), day, amount.number) if day and amount else None
