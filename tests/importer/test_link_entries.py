@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from datetime import date
 from pathlib import Path
@@ -41,7 +42,7 @@ def hand_in(
     more: str = "",
     links: dict[tuple[str, str, str], bool] | None = None,
 ) -> ImportedTable:
-    opening = ["2026-07-01,期初余额,90000,"] if month == 7 else []
+    opening = ["2026-07-01,期初余额,90000," + "," * more.count(",")] if month == 7 else []
     lines = [
         f"溪口村村集体2026年{month}月银行存款日记账",
         f"日期,摘要,收入,支出{more}",
@@ -69,7 +70,7 @@ def facts(table: ImportedTable, code: str, name: str) -> list[object]:
 def test_the_three_largest_guesses_are_offered_and_none_is_written(root: Path):
     table = hand_in(root, 7, *(f"收村口{n}号门面租金,{n}10," for n in range(1, 5)))
 
-    assert facts(table, "sheet-link-likely", "value") == ["合同 2026-04", "合同 2026-03", "合同 2026-02"]
+    assert facts(table, "sheet-link-likely", "value") == ["合同 2026-02", "合同 2026-03", "合同 2026-04"]
     assert "关联" not in table.target.content.decode()
 
 
@@ -151,3 +152,19 @@ def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link
     )
 
     assert facts(table, "reversal-untold", "column") == asked
+
+
+def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root: Path):
+    hand_in(root, 7, "修路工程款,,38400")
+    schema = root / "schemas/finance.yaml"
+
+    def built() -> tuple[str, bool]:
+        cunwu("build", "--root", root, "--as-of", "2026-10-20", "--workers", "1")
+        shown = next(root.glob("build/**/xi/shown.json"))
+        page = (shown.parent / "finance/2026-07/index.html").read_text("utf-8")
+        return json.loads(shown.read_bytes())["records"]["finance/2026-07.csv"], "需要说明" in page
+
+    aspects, is_asked = built()
+    schema.write_text(schema.read_text("utf-8").replace("if_used: 备注", ""), "utf-8")
+
+    assert (is_asked, built()) == (False, (aspects, True))

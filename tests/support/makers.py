@@ -135,6 +135,14 @@ def parties_without_headings(root: Path) -> list[str]:
     return [_parties(root, "2026-02-03,1.23,甲店\n") + ":::parties-unreadable"]
 
 
+def a_link_without_its_day(root: Path) -> list[str]:
+    """State a link of an entry whose day cannot be read."""
+    ledger = Path(_parties(root, "日期,金额,对方\n")).parent
+    lines = "序号,日期,金额,关联,决议,填写人,填写日\n2,那天,1.23,合同 2024-03,,报账员,2026-03-01\n"
+    (root / ledger.with_name("links.csv")).write_text(lines, "utf-8")
+    return [f"{ledger.parent.as_posix()}/links.csv:2::links-unread"]
+
+
 def marks_that_cannot_be_read(root: Path) -> list[str]:
     """Record a month that a spreadsheet has respelt, one without its day, and a sound one."""
     lines = ("Jan-26,村集体,2026-02-05,0a1b,", "2026-02,村集体,,0a1b,", "2026-03,村集体,2026/4/5,0a1b,")
@@ -161,6 +169,7 @@ MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "parties-cell": parties_with_unreadable_cells,
     "parties-unfit": a_line_without_its_row,
     "parties-unreadable": parties_without_headings,
+    "links-unread": a_link_without_its_day,
     "mark-unreadable": marks_that_cannot_be_read,
     "ledger-differs": a_rent_that_differs,
     "file-encoding": other_encodings,

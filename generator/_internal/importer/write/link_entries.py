@@ -139,6 +139,7 @@ class LinkQuestions:
                 records[at] = self._with(records[at], offer.choice)
         for wording, answer in learnt.items():
             self.remembered.learn(_TOPIC, wording, answer)
+        offers.sort(key=lambda offer: offer.record.row)
         return replace(self.draft, records=tuple(records)), tuple(offers)
 
     def _column(self, role: str) -> str:
