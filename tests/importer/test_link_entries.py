@@ -27,6 +27,8 @@ RENT = "收村口1号门面租金,800,"
 def root(tmp_path: Path) -> Path:
     root = tmp_path / "county"
     init_county(root, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
+    with (root / "site_config/county.yaml").open("a", encoding="utf-8") as settings:
+        settings.write('thresholds: {large_expense: "5000"}\n')
     township = next(root.glob("content/*/township.yaml")).parent
     cunwu("new-village", township.name, "xi", "溪口村", "999901201000", "--root", root)
     (township / "xi/contracts").mkdir()
@@ -85,9 +87,9 @@ def test_an_answer_holds_next_month_but_not_for_the_shop_next_door(root: Path, a
 
 
 def test_a_correction_takes_no_answer_that_was_given_since(root: Path):
-    rows = (RENT, "收光伏发电收益,4120.66,")
+    rows = (RENT, "收光伏收益,4120.66,")
     hand_in(root, 7, *rows, "复印费,,146")
-    hand_in(root, 8, *rows, said=("类别", "收光伏发电收益", "投资收益"))
+    hand_in(root, 8, *rows, said=("类别", "收光伏收益", "投资收益"))
     hand_in(root, 9, *rows, said=("关联", "收村口1号门面租金", "合同 2026-01"))
 
     table = hand_in(root, 7, *rows, "复印费,,164")
@@ -160,7 +162,7 @@ def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root
 
     def built() -> tuple[str, bool]:
         cunwu("build", "--root", root, "--as-of", "2026-10-20", "--workers", "1")
-        shown = next(root.glob("build/**/xi/shown.json"))
+        shown = next(root.glob("**/xi/shown.json"))
         page = (shown.parent / "finance/2026-07/index.html").read_text("utf-8")
         return json.loads(shown.read_bytes())["records"]["finance/2026-07.csv"], "需要说明" in page
 

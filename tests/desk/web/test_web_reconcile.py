@@ -147,6 +147,22 @@ def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
         assert "付三组道路硬化工程款" in clerk.get(f"/preview/work/{key}/qingshi/projects/no-2026-02/").text
 
 
+def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Clerk):
+    paid = {"付杂项": 20, "归还借款": 900, "付老李": 80, "退押金": 500}
+    page = put_in(
+        clerk,
+        OPENING,
+        *(f"2026-10-11,,{text},村集体,银行,,{n}.00" for text, n in paid.items()),
+        ",,本月合计,,,,1500.00",
+    )
+    proposed = []
+    for number in range(3):
+        proposed += re.findall("就算「(.+?)」", clerk.get(f"{work_of(page)}?ask={number}").text)
+
+    assert proposed == ["归还借款", "其他支出", "押金"]
+    assert "还有 3 处" in page.text
+
+
 def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_projects: Path, tmp_path: Path):
     clerk = Clerk(with_projects, tmp_path / "home")
     rows = (OPENING, *ROWS, ROAD, total("2000.00"))

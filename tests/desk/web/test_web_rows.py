@@ -11,6 +11,7 @@ import pytest
 from tests.support.desk.accounts import PASSWORD, ZHUYUAN
 from tests.support.desk.clerks import Clerk, Page, enrolled, git, hand_in, reviewed, waiting, work_of
 from tests.support.desk.rows import VILLAGE, ShownForm, register_county, rows_of, send
+from tests.support.importer.reading import ROOT
 
 QUESTIONS = "/rows/qingshi/petitions/form"
 QUESTION = {"渠道": "微信", "类别": "财务", "诉求": "这一笔为什么这样多", "承办": "村委会", "结果": "办理中"}
@@ -196,16 +197,27 @@ def test_a_contract_is_numbered_and_attached_to_a_project(clerk):
     assert "承包租赁合同：道路施工合同" in previewed(clerk, page, "projects/no-2026-02/").text
 
 
-def test_a_decision_is_offered_the_project_that_it_names_and_can_be_linked_and_unlinked(clerk):
-    page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
-    page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")
+def test_a_notice_is_offered_the_project_that_it_names_and_can_be_linked_and_unlinked(clerk, county):
+    (county / "schemas/notice.yaml").write_bytes((ROOT / "schemas/notice.yaml").read_bytes())
+    page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "notice"}))
+    page = send(clerk, page, {"正文": "同意追加三组道路硬化的路肩。"}, act="save")
     assert "这里写到了「三组道路硬化」" in page.text
 
     linked = send(clerk, page, thing="三组道路硬化（项目 2026-02）", act="save")
     unlinked = send(clerk, linked, thing="", act="save")
 
-    assert ShownForm(linked).values["field.决议"] == "同意追加三组道路硬化的路肩。（项目 2026-02）"
-    assert ShownForm(unlinked).values["field.决议"] == "同意追加三组道路硬化的路肩。"
+    assert ShownForm(linked).values["field.正文"] == "同意追加三组道路硬化的路肩。（项目 2026-02）"
+    assert ShownForm(unlinked).values["field.正文"] == "同意追加三组道路硬化的路肩。"
+
+
+def test_minutes_are_reminded_of_the_project_that_they_name_until_a_decision_links_it(clerk):
+    page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
+    page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")
+
+    linked = send(clerk, page, {"决定.0.关联": "项目 2026-02"}, act="save")
+
+    assert ["这里写到了「三组道路硬化」" in one.text for one in (page, linked)] == [True, False]
+    assert ShownForm(linked).values["field.决定.0.关联"] == "项目 2026-02"
 
 
 def test_a_countys_own_register_gets_a_form_and_a_ledger_does_not(clerk, county):

@@ -22,7 +22,7 @@ from generator._internal.importer.recognise.rows.row_records import Record
 
 # File, sheet and ``LinkOffer.name_of`` a choice.
 LinkKey = tuple[str, str, str]
-_MOST_QUESTIONS = 3
+MOST_QUESTIONS = 3
 _ROLES = ("link", "meeting")
 # How answers.yaml spells the topic, and the answer "none of these".
 _TOPIC, _NONE = "关联", "无"
@@ -127,7 +127,7 @@ class LinkQuestions:
                 offer = offer.answered(self.remembered.answer(_TOPIC, wording), is_earlier=True)
             is_asked = (
                 not (kept or offer.is_earlier)
-                and asked < _MOST_QUESTIONS
+                and asked < MOST_QUESTIONS
                 and is_worth_asking(self.books, entry)
             )
             asked += is_asked

@@ -34,7 +34,7 @@ from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
 from generator._internal.importer.recognise.rows.make_lines import ledger_sides
 from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
-from generator._internal.importer.write.link_entries import LinkOffer
+from generator._internal.importer.write.link_entries import MOST_QUESTIONS, LinkOffer
 from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
 
 
@@ -148,20 +148,50 @@ def _about_tables(
         if not table.is_sound:
             yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
             continue
+        largest = _largest_guesses(upload, table)
         for record, summary in unsure_categories(tab, table) if table.state != ImportState.SAME else ():
             # The answer is stored under the wording in the sheet, which a masked summary no longer has.
             is_masked = upload.masks_names and "某某" in summary
-            if wording_of(summary) and not is_masked and not hides(summary):
+            if (
+                (Topic.CATEGORY, _place(record)) in largest
+                and wording_of(summary)
+                and not is_masked
+                and not hides(summary)
+            ):
                 entry = _entry(table, record, summary)
                 entry = replace(entry, category=_likely_category(tab, record) or entry.category)
                 yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
         for offer in table.links:
             record = offer.record
-            if offer.is_accepted is None and (record.file, record.sheet) == (tab.file, tab.sheet):
+            is_open = offer.is_accepted is None and (Topic.LINK, _place(record)) in largest
+            if is_open and (record.file, record.sheet) == (tab.file, tab.sheet):
                 summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
                 key = offer.key_of(offer.choice)
                 yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _place(record: Record) -> tuple[str, str, int]:
+    return record.file, record.sheet, record.row + 1
+
+
+def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[Topic, tuple[str, str, int]]]:
+    """Return the few guesses of a month that are worth a question; those already answered count too."""
+    category, lead = (table.draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
+    answered = {text for column, text in upload.values if column == category}
+    unsure = {
+        (one.file or table.file, one.sheet, one.finding.place.line)
+        for one in table.findings
+        if one.finding.code == UNSURE_CATEGORY
+    }
+    guesses = [(Topic.LINK, offer.record) for offer in table.links if not offer.is_earlier]
+    guesses += (
+        (Topic.CATEGORY, record)
+        for record in table.draft.records
+        if _place(record) in unsure or record.cells.get(lead) in answered
+    )
+    guesses.sort(key=lambda guess: -abs(_entry(table, guess[1], "").amount))
+    return {(topic, _place(record)) for topic, record in guesses[:MOST_QUESTIONS]}
 
 
 def _likely_category(tab: Tab, record: Record) -> str:

@@ -30,6 +30,8 @@ class ThingChoice:
     groups: tuple[ChoiceGroup, ...]
     chosen: str
     named: tuple[str, ...]
+    # The title of the list whose field takes the link instead.
+    part: str = ""
 
 
 def link_column(item: DisclosureItem) -> str | None:
@@ -50,7 +52,7 @@ def thing_choice(
     """Return the choice for a form filled with ``fields``; None where there is nothing to link to."""
     snapshot, column = context.snapshot(), link_column(item)
     others = [other for other in table_items(snapshot) if other.things and other.name != item.name]
-    if column is None or not others or any(field.role == "link" for field in item.all_fields):
+    if column is None or not others:
         return None
     tables, words = TablesSoFar(context.office, snapshot.config), "\n".join(fields.values())
     groups, chosen, named = [], "", []
@@ -67,11 +69,12 @@ def thing_choice(
             choices.append(Choice(name + citation, name + citation))
             if not chosen and citation in fields.get(column, ""):
                 chosen = name + citation
-            elif name and name in words:
+            elif name and name in words and citation[1:-1] not in words:
                 named.append(name)
         if choices:
             groups.append(ChoiceGroup(other.title, tuple(choices)))
-    return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named)) if groups else None
+    part = next((one.title for one in item.parts.values() if one.name_of("link")), "")
+    return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named), part) if groups else None
 
 
 def choices_by_role(
