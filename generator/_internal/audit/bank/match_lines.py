@@ -37,7 +37,7 @@ class Matching:
         self.matches: list[Match] = []
         self._taken: set[Line] = set()
         self._is_parted = is_parted
-        self._booked = {line.amount for line in self.book}
+        self._booked = grouped(self.book, by_amount)
 
     def take(self, found: Iterable[Sequence[Line]]) -> None:
         """Note each of ``found`` as a match, unless a person parted it or a line of it is taken."""
@@ -71,15 +71,19 @@ class Matching:
         for bond, days in BONDS:
             for wholes, lines in ((bank, book), (book, bank)):
                 self.take(pairs_by(wholes, sums_by(list(lines), bond, days), _by_cash, days))
-        self.take(pairs_by(bank, book, by_amount, NEAR_DAYS))
         self._take_charges(list(book))
         for wholes, lines in ((bank, book), (book, bank)) * 2:
             self.take(unlikely_sums(list(wholes), list(lines)))
+        # Cash drawn is taken for a payment only where no other row nearby has that amount.
+        for line, row in pairs_by(bank, book, by_amount, NEAR_DAYS):
+            rivals = (x for x in self._booked[row.amount] if days_apart(x, line) <= GROUP_DAYS)
+            if not line.is_cash or all(x is row for x in rivals):
+                self.take([(line, row)])
 
     def match_far(self) -> None:
         """Match what was cleared or booked by the next month, if more than a round amount speaks for it."""
         count = Counter(line.amount for line in (*self.bank, *self.book))
-        for line, row in pairs_by(self.bank, self.book, by_amount, FAR_DAYS):
+        for line, row in pairs_by(self.bank, self.book, _by_cash, FAR_DAYS):
             is_cheque = (
                 _month(row) < _month(line) and line.kind is not LineKind.CASH and count[row.amount] == 2
             )

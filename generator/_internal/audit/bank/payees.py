@@ -21,6 +21,7 @@ from generator._internal.checks.books.named_party import (
 from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.books.wording import firm_of
 from generator._internal.records.invoice_file import village_invoices
 
 ASKED_FROM, _TRANSFER_FEE = Decimal(2_000), 200
@@ -108,4 +109,5 @@ def _differing(row: Line, line: Line) -> tuple[str, bool] | None:
         # One person got what the row gives to several.
         is_all = row.amount == line.amount < 0 and (len(names) > 1 or _AND_OTHERS in row.party)
         return (row.party, False) if is_all and not (is_office(paid) or row.party == paid) else None
-    return written, bool(row.party) and all(is_another(name, paid) for name in names)
+    is_akin = is_office(paid) and any(firm_of(name)[1][:2] in paid for name in names)
+    return written, bool(row.party) and not is_akin and all(is_another(name, paid) for name in names)

@@ -92,6 +92,10 @@ def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal, list[Line]]]:
     if check is None:
         return
     ledger, days = check.ledger(table), table.schema.name_of("date")
+    tills = (
+        own for own in ledger.rows.values() if not _BANK.search(Row(resource, table, own[0]).role("account"))
+    )
+    drawn = {(Row(resource, table, at).day(days), -ledger.income[at]) for own in tills for at in own}
     for indexes in ledger.rows.values():
         first, lines = Row(resource, table, indexes[0]), []
         if not _BANK.search(first.role("account")):
@@ -102,6 +106,7 @@ def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal, list[Line]]]:
                 day, text = min(max(row.day(days) or period.end, period.start), period.end), row.role("lead")
                 is_reversal = min(ledger.income[index], ledger.expense[index]) < 0
                 kind = LineKind.REVERSAL if is_reversal else kind_of(text, amount)
+                kind = kind or (LineKind.CASH if (day, amount) in drawn else kind)
                 lines.append(Line(day, amount, text, "", kind, row, line=row.line))
         at = first.index
         yield first.role("entity"), ledger.balance[at] - ledger.income[at] + ledger.expense[at], lines
