@@ -9,7 +9,6 @@ from generator._internal.audit.flags.payments.shared_payees import SharedPayee
 from generator._internal.audit.flags.payments.split_spending import SplitSpending
 from generator._internal.audit.flags.works.split_works import SplitWorks
 from generator._internal.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer
-from generator._internal.checks.books.named_party import is_other_seller, is_unlike_seller
 from generator._internal.checks.books.sameness import party_groups, same_party
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties
@@ -78,16 +77,3 @@ def test_payments_to_a_firm_and_its_branches_are_added_up(tmp_path):
     private = parties(*(f"2026-05-{day},{what},{amount},{who},," for day, what, amount, who in rows))
     [flag] = SplitSpending().find(books_of(tmp_path, files, private=private))
     assert flag.amount == 14400
-
-
-@pytest.mark.parametrize(
-    ("summary", "payee", "seller", "is_asked"),
-    [
-        ("付工程款", FIRM, BRANCH, False),
-        ("付工程款", OFFICE, BRANCH, False),
-        (f"付{BRANCH}工程款", "", FIRM, False),
-        ("付工程款", BRANCH, "金桥建设有限公司河湾分公司", True),
-    ],
-)
-def test_an_invoice_of_the_payees_branch_is_of_no_other_seller(summary, payee, seller, is_asked):
-    assert (is_other_seller(summary, payee, seller) or is_unlike_seller(summary, payee, seller)) is is_asked

@@ -29,9 +29,7 @@ _SPOKEN = {"村长": "主任", "支书": "书记"}
 _YEAR = timedelta(366)
 _HAN = "\u3400-\u9fff"
 # A name of two characters is often a piece of another word, so it counts only between such neighbours.
-_BEFORE = lazy_regex(
-    f"^$|[^{_HAN}]|[付给收借支还欠退垫由向与和及组村镇乡县市区任记长员部计纳书户人民主头方发款费金表理板东]"
-)
+_BEFORE = "付给收借支还欠退垫由向与和及组村镇乡县市区任记长员部计纳书户人民主头方发款费金表理板东"
 _AFTER = lazy_regex(
     f"$|[^{_HAN}]|"
     "施工|工程|建[筑设材]|劳务|装[修饰]|水电|机械|运输|[车工]队|班组|队|商[店行贸]|门市|经营部|五金|超市|公司|有限"
@@ -143,7 +141,8 @@ def _names(books: Books) -> set[str]:
 
 def _stands_alone(name: str, text: str) -> bool:
     return any(
-        _BEFORE.search(left[-1:]) and _AFTER.match(right) for left, right in pairwise(text.split(name))
+        (left[-1:] in _BEFORE or not left[-1].isalpha()) and _AFTER.match(right)
+        for left, right in pairwise(text.split(name))
     )
 
 

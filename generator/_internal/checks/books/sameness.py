@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from enum import IntEnum
 from functools import lru_cache
@@ -20,14 +19,14 @@ from generator._internal.checks.books.wording import (
 )
 from generator._internal.system.lazy_regex import lazy_regex
 
-_SHOP = lazy_regex(
-    "(?<=..)(?:商[店行场]|门[市店]部?|(?:经营|经销|销售|批发|服务)[部处点店]|专[卖营]店|超市|[店厂])$"
+_SHOPS = (
+    *(kind + place for kind in ("经营", "经销", "销售", "批发", "服务") for place in "部处点店"),
+    *("门市部", "专卖店", "专营店", "商店", "商行", "商场", "门市", "门店", "超市", "店", "厂"),
 )
 # A kind of firm, which fits many and so joins none.
 _KIND = lazy_regex(f"[县镇乡村]?(?:{TRADE}|五金|农资|百货|文具|广告)+")
 _BUILDING = lazy_regex(f"(?:{BUILDING})+")
-_OWN_TRADE = lazy_regex("劳务|装饰|建材")
-_NUMBER = lazy_regex(r"[\d一二三四五六七八九十]")
+_OWN_TRADES = ("劳务", "装饰", "建材")
 # How many names with the same letters one is compared with, so that time stays linear.
 _REACH = 12
 
@@ -68,7 +67,7 @@ def same_party(first: str, second: str) -> bool:
 
 def own_trades(name: str) -> set[str]:
     """Return the trades that make ``name`` a firm of its own: 天宇建筑劳务 is only a relative of 天宇建筑."""
-    return set(_OWN_TRADE.findall(party_of(legal_person(name))))
+    return {trade for trade in _OWN_TRADES if trade in party_of(legal_person(name))}
 
 
 def party_groups(names: Iterable[str]) -> dict[str, str]:
@@ -102,7 +101,8 @@ def _keys(name: str) -> tuple[str, ...]:
 
 @lru_cache(maxsize=8_192)
 def _bare(name: str) -> str:
-    return _SHOP.sub("", party_of(name))
+    party = party_of(name)
+    return next((party.removesuffix(shop) for shop in _SHOPS if party[2:].endswith(shop)), party)
 
 
 def _fit(first: str, second: str) -> bool:
@@ -135,11 +135,11 @@ def _are_near(first: str, second: str) -> bool:
         return True
     (town, *ours), (other_town, *theirs) = firm_of(_bare(first)), firm_of(_bare(second))
     if town not in other_town and other_town not in town:
-        return ours == theirs and bool(re.search("[镇乡]$", town)) != bool(re.search("[镇乡]$", other_town))
+        return ours == theirs and (town[-1] in "镇乡") != (other_town[-1] in "镇乡")
     one, other = "".join(ours), "".join(theirs)
     # A name without a legal form is known as a firm's by the trade at its end: 顺发机械, 顺达机械.
     are_firms = is_firm(first) or is_firm(second) or one[-2:] == other[-2:]
     if len(one) != len(other) or len(one) < 4 or not are_firms:
         return False
     differing = [a + b for a, b in zip(one, other, strict=True) if a != b]
-    return len(differing) == 1 and not _NUMBER.search(differing[0])
+    return len(differing) == 1 and not any(map(str.isnumeric, differing[0]))

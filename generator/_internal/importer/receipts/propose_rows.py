@@ -8,7 +8,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.books.named_party import is_named, is_unlike_seller
+from generator._internal.checks.books.named_party import (
+    has_legal_form,
+    is_firm,
+    is_go_between,
+    payees_named,
+    stands_in,
+)
+from generator._internal.checks.books.sameness import Sameness, sameness
 from generator._internal.checks.figures import money
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.invoices.invoice import Invoice
@@ -142,8 +149,8 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         days = abs((payment.day - whole.day).days) if whole.day else 0
         return (
             not whole.is_for(payment.amount),
-            any(is_unlike_seller(payment.summary, payment.payee, one.seller) for one in invoices),
-            not all(is_named(payment.summary, payment.payee, one.seller) for one in invoices),
+            any(_names_another(payment, one.seller) for one in invoices),
+            not all(_names(payment, one.seller) for one in invoices),
             bool(payment.numbers),
             days,
         )
@@ -173,3 +180,16 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[Payment]) -> Propo
         "" if whole.day is None else _("相隔 {days} 天").format(days=days) if days else _("同一天"),
     )
     return Proposal(choices[0], _("、").join(filter(None, reasons)), choices)
+
+
+def _names(payment: Payment, seller: str) -> bool:
+    """Return whether the seller is the payee, or where that is no firm stands in the summary."""
+    is_payee = any(sameness(one, seller) is Sameness.CERTAIN for one in payees_named(payment.payee))
+    return is_payee or (not is_firm(payment.payee) and stands_in(seller, payment.summary))
+
+
+def _names_another(payment: Payment, seller: str) -> bool:
+    """Return whether the row has a firm that is not shown to be the seller, so that the clerk must choose."""
+    in_summary = has_legal_form(payment.summary) and not stands_in(seller, payment.summary)
+    as_payee = is_firm(payment.payee) and not _names(payment, seller)
+    return bool(seller) and not is_go_between(seller) and (in_summary or as_payee)

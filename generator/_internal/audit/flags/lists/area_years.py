@@ -39,7 +39,7 @@ class AreaYear:
         ratios = [one.quantity / then[key].quantity for key, one in self.entries.items() if key in then]
         self.scale: Decimal = before.scale if before else Decimal(1)
         if len(ratios) >= FEWEST:
-            self.scale *= max(median(ratios), 1)
+            self.scale *= max(median(ratios), Decimal(1))
 
     def years_of(self, household: Household) -> list[AreaYear]:
         """Return this year and those before it that list the household, newest first."""

@@ -89,7 +89,8 @@ class OfficerBuilder(RedFlag):
                 continue
             link, payee = links_of(books)[entry], parties_of(books, entry).payee
             items = {thing.item for thing in link.things}
-            if link.nature or items & {"distribution", "land_compensation"}:
+            is_own = (entry.category or link.category) in _OWN_MONEY
+            if link.nature or is_own or items & {"distribution", "land_compensation"}:
                 continue
             sells = any(x.is_seller for x, _officer in shown) or (officer.name in payee and is_office(payee))
             is_works = entry.category == "工程建设" or "projects" in items

@@ -68,7 +68,8 @@ class OfficerDebtor(RedFlag):
     def _advances(self, books: Books) -> Iterator[_Debt]:
         for advance in books.once(advances_of):
             entry, due = advance.entry, advance.entry.day + timedelta(self.days)
-            if not advance.left and all(one.day <= due for one in (*advance.returns, *entry.row.reversals)):
+            days = [one.day for one in advance.returns] + [one.day for one in entry.row.reversals]
+            if not advance.left and all(day <= due for day in days):
                 continue
             is_due = entry.booked >= self.large or (due <= books.as_of and books.covers(entry.day, due))
             if is_due and (officer := officer_behind(books, entry)):
