@@ -96,7 +96,7 @@ def payments_in(
     schema: TableSchema, stem: str, content: bytes, parties: bytes, known: Invoices
 ) -> list[Payment]:
     """Return the uncancelled payments of a ledger's bytes; ``parties`` is its private file of payees."""
-    names, payments, keys = [field.name for field in schema.fields], [], []
+    names, payments, keys = [field.name for field in schema.fields], list[Payment](), []
     roles = ("date", "lead", "expense", ROLE, "entity", "category")
     alike, cancelled = dict[object, list[int]](), set[int]()
     for row in parse_table_rows(content, schema, f"{stem}.csv") or ():

@@ -118,7 +118,8 @@ class GrowingArea(RedFlag):
         if areas[0] - min(areas) < self.least:
             return 0
         rising = next((at for at, (now, then) in enumerate(pairwise(areas)) if now <= then), len(areas) - 1)
-        for back in [rising, *range(1, len(areas))]:
+        spans: list[int] = [rising, *range(1, len(areas))]
+        for back in spans:
             percent = self.percent if back == rising > 1 else self.jump_percent
             if areas[0] - areas[back] >= max(self.least, areas[back] * percent / 100):
                 return back
