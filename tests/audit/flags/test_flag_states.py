@@ -58,7 +58,7 @@ def standing(log: FlagLog, flags: list[Flag]) -> Mapping[int, tuple[str, list[st
     ],
 )
 def test_a_changed_party_opens_a_closed_flag(tmp_path: Path, name: str, before: str, after: str, state: str):
-    files = march("2026-03-10,修水渠,维修养护,,4510.00") | roster()
+    files = march("2026-03-10,修水渠,工程建设,,4510.00") | roster()
     old, new = (
         flags_of(name, books_of(tmp_path, files, private=parties(f"2026-03-10,修水渠,4510.00,{who}")))
         for who in (before, after)
@@ -68,7 +68,7 @@ def test_a_changed_party_opens_a_closed_flag(tmp_path: Path, name: str, before: 
 
 
 def test_a_namesake_s_new_post_opens_a_closed_flag(tmp_path: Path):
-    files, who = march("2026-03-10,修水渠,维修养护,,4510.00"), parties("2026-03-10,修水渠,4510.00,乙山,,")
+    files, who = march("2026-03-10,修水渠,工程建设,,4510.00"), parties("2026-03-10,修水渠,4510.00,乙山,,")
     old, new = (
         flags_of("officer-builder", books_of(tmp_path, files | roster(DIRECTOR, post), private=who))
         for post in (MEMBER, MEMBER.replace(",委员,", ",副主任,"))

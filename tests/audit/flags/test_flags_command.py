@@ -114,6 +114,21 @@ def test_a_correction_names_all_its_rows_and_none_that_were_only_renumbered(
     assert (flag["flag"], flag["amount"], [row["line"] for row in flag["rows"]]) == expected
 
 
+@pytest.mark.parametrize(
+    ("amounts", "message", "name"),
+    [
+        (["1120"], "改", "unexplained-correction"),
+        (["3210"], REASON, "large-correction"),
+        (["1810", "2410"], REASON, "repeated-correction"),
+    ],
+)
+def test_a_correction_during_the_posting_is_asked_about_as_its_page_says(root: Path, amounts, message, name):
+    for day, amount in enumerate(amounts, 11):
+        correct(root, PAPER, PIPES.replace("1210", amount), message=message, day=f"2026-10-{day}")
+
+    assert [flag["flag"] for flag in listed(root)] == [name]
+
+
 def test_a_correction_keeps_its_row_when_an_uncommitted_one_moves_it(root: Path):
     correct(root, PAPER, PIPES, FREIGHT)
     put(root, "2026-09-01,买扫帚,办公费,,45.00", PAPER, PIPES, FREIGHT)
@@ -157,7 +172,7 @@ def test_a_month_in_a_new_row_is_no_unknown_figure(root: Path, summary: str, has
     correct(root, PAPER, PIPES, FREIGHT.replace("运费", summary))
     (flag,) = api.flags(root)
 
-    assert ("另有不明" in flag["message"]) == has_more
+    assert ("至少" in flag["message"]) == has_more
 
 
 def test_a_deleted_row_is_named_without_what_is_personal(root: Path):

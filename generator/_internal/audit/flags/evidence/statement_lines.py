@@ -46,4 +46,5 @@ def statement_row(books: Books, statement: Statement, line: Line | None = None) 
         _("{period} {what}").format(period=statement.month.title, what=_("银行对账单")),
         short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
         tuple(cells),
+        lead_column=cells[-1][0] if line and line.shown_kind else "",
     )

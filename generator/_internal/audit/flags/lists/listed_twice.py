@@ -35,7 +35,7 @@ class ListedTwice(RedFlag):
     rule = N_(
         "同一种补贴或救助的同一期（按亩发的是同一年），有两行的组和姓名相同，"
         "或者姓名和带零头的面积相同。另一份名单补发差额的、过半的户再发一批的，不算。"
-        "一份名单里超过 {most} 户的，合成一条。"
+        "面积不同的可能是两块地，只列出来；一份名单里超过 {most} 户的，合成一条。"
     )
     example = N_("一组的一户写了两行，各领 220 元。有 1 行的户主和前面的重复，共 220.00 元。")
     why = N_("同一户写两次，就领两份。用亲属的名字再领一份的，这里看不出来。")
@@ -67,7 +67,15 @@ class ListedTwice(RedFlag):
                     count=len(pairs), total=money(total)
                 )
                 rows = [one.row for one in dict.fromkeys(reversed(list(chain(*pairs))))]
-                yield self.flag(rows, total, said, known_by=pairs[0][1].row, is_likely=True)
+                flag = self.flag(rows, total, said, known_by=pairs[0][1].row, is_likely=True)
+                is_gap = all(_may_be_two_plots(*pair) for pair in pairs)
+                yield NotCompared(self.name, flag.village, flag.message, total, flag) if is_gap else flag
+
+
+def _may_be_two_plots(first: ListEntry, again: ListEntry) -> bool:
+    """Return whether one list openly names a household with two different areas."""
+    is_open = first.resource is again.resource and first.row.role("person") == again.row.role("person")
+    return is_open and first.unit == "亩" and first.quantity != again.quantity
 
 
 def _repeats(lists: Sequence[tuple[Resource, list[ListEntry]]]) -> Iterator[_Pair]:
