@@ -9,7 +9,9 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.builder import digests
 from generator._internal.builder.digests import config_digest
+from generator._internal.system import file_stats
 from tests.support.sample import ROOT, lean_sample
 
 
@@ -46,3 +48,15 @@ county.build(day)
 
     assert (county / "site/index.html").is_file()
     assert "重新启动" in done.stderr.splitlines()[-1]
+
+
+@pytest.mark.parametrize("too_young", [0, 10**12])
+def test_a_changed_template_of_the_program_changes_the_digest(tmp_path: Path, monkeypatch, too_young: int):
+    monkeypatch.setattr(file_stats, "RACY_NS", too_young)
+    monkeypatch.setattr(digests, "ENGINE", tmp_path)
+    (tmp_path / "page.j2").write_text("one", "utf-8")
+    before = config_digest(tmp_path)
+
+    (tmp_path / "page.j2").write_text("another", "utf-8")
+
+    assert config_digest(tmp_path) != before

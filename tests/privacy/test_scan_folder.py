@@ -297,3 +297,13 @@ def test_scanning_texts_imports_no_library_for_other_files():
     )
 
     assert done.stdout.strip() == "[]"
+
+
+def test_a_schema_that_was_clean_is_scanned_again_once_it_changes_and_a_leak_every_time(tmp_path: Path):
+    (tmp_path / "schemas").mkdir()
+    found = []
+    for words in ("补贴", *["电话 1391234" + "5670"] * 2):
+        (tmp_path / "schemas/own.yaml").write_text(f"title: {words}\n", "utf-8")
+        found.append([(leak.file, leak.kind) for leak in scan_path(tmp_path)])
+
+    assert found == [[], [("schemas/own.yaml", "mobile")], [("schemas/own.yaml", "mobile")]]

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
 from generator._internal.builder.build_paths import BuildPaths
-from generator._internal.builder.digests import ENGINE, SETUP, config_digest, site_chapters
+from generator._internal.builder.digests import DEEPEST, ENGINE, SETUP, config_digest, site_chapters
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.model.village import Contact, Village
@@ -39,7 +39,6 @@ from generator._internal.system.file_stats import (
 _CONFIG, _VILLAGES = "config", "villages"
 # What HistoryCache and LogCache keep.
 _HISTORIES = ("history", "history of folder", "log", "log of folder")
-_DEEPEST = 12
 _VALUE_TYPES = (date, Decimal, frozenset, type(Path()))
 _VALUE_MODULES = ("generator", "datetime", "decimal", "builtins", "pathlib")
 _Value = TypeVar("_Value")
@@ -151,9 +150,9 @@ def _config_key(root: Path, before: int) -> str:
     """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
     stats: list[object] = [str(root), sys.version]
     try:
-        for path in (ENGINE, *site_chapters(), *(root / name for name in SETUP)):
+        for path in (*(root / name for name in SETUP), *site_chapters(), ENGINE):
             if path.is_dir():
-                stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
+                stats.append(tree_stats(str(path), before, depth=DEEPEST, leave_out="__pycache__".__eq__))
             else:
                 stats.append(file_stat_digest(str(path), before) if path.exists() else None)
     except StatUnreliableError:

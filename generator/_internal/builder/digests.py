@@ -6,6 +6,7 @@ import hashlib
 import os
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from functools import lru_cache
 from io import FileIO
 from pathlib import Path
 
@@ -15,12 +16,14 @@ from generator._internal.model.receipt import digests_in
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles, sorted_entries
 from generator._internal.records.receipt_store import ReceiptStore, receipt_stat
+from generator._internal.system.file_stats import StatUnreliableError, racy_threshold, tree_stats
 
 _LIBRARIES = ("mkdocs", "mkdocs-material", "jinja2", "frictionless", "pyyaml", "markupsafe")
 SETUP = ("schemas", "site_config", "mkdocs.yml")
 # No page is rendered from these, and they change whenever a reviewer joins or takes a new password.
 _REVIEWER_LISTS = ("site_config/people.yaml", "site_config/allowed_signers")
 ENGINE = PACKAGE_FOLDER
+DEEPEST = 12
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,20 +37,32 @@ class VillageDigest:
 
 def config_digest(root: Path) -> str:
     """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries."""
+    try:
+        stats = tree_stats(str(ENGINE), racy_threshold(), depth=DEEPEST, leave_out="__pycache__".__eq__)
+        engine = _engine_digest(hash(repr(stats)))
+    except StatUnreliableError:
+        engine = _engine_digest.__wrapped__(0)
+    chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
+    parts = engine + _files_digest(MANUAL_FOLDER, chapters) + _files_digest(root, SETUP)
+    return hashlib.blake2b(parts, digest_size=16).hexdigest()
+
+
+@lru_cache(maxsize=1)
+def _engine_digest(_stats: int) -> bytes:
     # Reading what is installed takes longer than a build in which nothing changed.
     from importlib.metadata import version
 
+    return _files_digest(ENGINE.parent, [ENGINE.name]) + " ".join(map(version, _LIBRARIES)).encode()
+
+
+def _files_digest(base: Path, names: Iterable[str]) -> bytes:
     digest = hashlib.blake2b(digest_size=16)
-    chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
-    for base, names in ((ENGINE.parent, [ENGINE.name]), (MANUAL_FOLDER, chapters), (root, list(SETUP))):
-        files = (file for top_folder in names for file in _files(base, top_folder))
-        for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
-            # Paths stay text: the engine has more than a thousand files.
-            with FileIO(f"{base}/{name}") as file:
-                digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
-    for library in _LIBRARIES:
-        digest.update(f"{library}={version(library)}\n".encode())
-    return digest.hexdigest()
+    files = (file for top_folder in names for file in _files(base, top_folder))
+    for name in sorted(file for file in files if file not in _REVIEWER_LISTS):
+        # Paths stay text: the engine has more than a thousand files.
+        with FileIO(f"{base}/{name}") as file:
+            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
+    return digest.digest()
 
 
 def site_chapters() -> list[Path]:

@@ -25,6 +25,7 @@ from generator._internal.checks.options import OptionError
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 
 # In the order in which they run.
@@ -113,12 +114,18 @@ def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]
             yield from continuity(list(same), nil)
 
 
+# The items last found valid. An unchanged schema is loaded as the same object, and the desk reloads often.
+_last_valid: list[DisclosureItem] = []
+
+
 def require_valid_checks(catalogue: Catalogue) -> None:
     """Raise SetupError when a schema states an unknown check or gives a check invalid options.
 
     Checks across items come last, so that a mistake is reported in the schema that makes it.
     """
     items = [item for versions in catalogue.versions.values() for item in versions]
+    if list(map(id, items)) == list(map(id, _last_valid)):
+        return
     for across in (False, True):
         for item in items:
             for name in item.check_names:
@@ -131,3 +138,4 @@ def require_valid_checks(catalogue: Catalogue) -> None:
                     CHECK_BY_NAME[name].validate(item, catalogue.versions)
     for item in items:
         require_derivable(item)
+    _last_valid[:] = items

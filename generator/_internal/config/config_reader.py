@@ -32,7 +32,7 @@ def load_section(path: Path, root: Path) -> Section:
 
 def read_config_text(path: Path, root: Path) -> tuple[str, str]:
     """Return the display path and the text of a configuration file; raises SetupError."""
-    file_name = path.relative_to(root).as_posix() if path.is_relative_to(root) else path.as_posix()
+    file_name = path.as_posix().removeprefix(root.as_posix().rstrip("/") + "/")
     try:
         return decode_text(file_name, path.read_bytes())
     except FileNotFoundError:

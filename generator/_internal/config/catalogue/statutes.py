@@ -6,9 +6,10 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
+from functools import lru_cache
 from pathlib import Path
 
-from generator._internal.config.config_reader import Section, load_section
+from generator._internal.config.config_reader import read_config_text, section_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import SetupError
 
@@ -108,7 +109,7 @@ def load_statutes(root: Path, province: str = "") -> Statutes:
     """Return the articles in ``root/schemas/law``, as they govern a county of ``province``."""
     articles: dict[str, Article] = {}
     for path in sorted((root / "schemas" / "law").glob("*.yaml")):
-        for article in _articles(load_section(path, root)):
+        for article in _articles(*read_config_text(path, root)):
             if article.key in articles:
                 problem = _("「{key}」在 {act}里已经写过").format(
                     key=article.key, act=articles[article.key].act
@@ -118,7 +119,9 @@ def load_statutes(root: Path, province: str = "") -> Statutes:
     return Statutes(articles, province)
 
 
-def _articles(act: Section) -> list[Article]:
+@lru_cache(maxsize=64)
+def _articles(file_name: str, text: str) -> list[Article]:
+    act = section_of(file_name, text)
     identity, title, short = act.text("id"), act.text("title"), act.text("short")
     valid_from, valid_to, province = act.day("valid_from"), act.day("valid_to"), act.text("province", "")
     is_practice = act.flag("practice")

@@ -5,6 +5,7 @@ A ``Piece`` is a text with its position. A mask is the stars in a partly hidden 
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -22,6 +23,8 @@ _MASK = re.compile("[*＊×xX•●]")
 _NON_WORD = re.compile(r"\W+")
 _FILENAME = "filename"
 _MAX_CLEAN_HASHES = 100_000
+# The offices' numbers and the SHA-256 of each schema in which this process found neither a leak nor a mask.
+_clean_schemas: set[tuple[frozenset[str], bytes]] = set()
 
 
 class LeakScanner:
@@ -33,7 +36,7 @@ class LeakScanner:
 
     def __init__(self, offices: frozenset[str] = frozenset(), clean: set[int] | None = None) -> None:
         self._offices = offices
-        self.unseen = 0
+        self.unseen = self._masked = 0
         self._styles: MaskStyles[Leak] = MaskStyles()
         self._clean_hashes = set() if clean is None else clean
         # Every file repeats the same headings.
@@ -94,6 +97,18 @@ class LeakScanner:
                     found.append(self._leak(redacted_path, piece, hit))
         return found
 
+    def scan_schema(
+        self, file: str, content: bytes, lifted: Iterable[Extracted], *, is_content: bool
+    ) -> list[Leak]:
+        """Return what ``scan`` does, without reading clean ``content`` twice: every build asks again."""
+        key, before = (self._offices, hashlib.sha256(content).digest()), (self.unseen, self._masked)
+        if key in _clean_schemas:
+            return []
+        leaks = self.scan(file, lifted, is_content=is_content)
+        if not leaks and (self.unseen, self._masked) == before:
+            _clean_schemas.add(key)
+        return leaks
+
     def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""
         for part in file.split("/"):
@@ -133,6 +148,7 @@ class LeakScanner:
         is_masked = self._collect_masks(
             redacted_path, extracted.pieces if isinstance(extracted, Row) else (extracted,)
         )
+        self._masked += is_masked
         return is_masked or len(found) > before
 
     def _hits(self, extracted: Piece | Row) -> Iterator[tuple[Piece, Match]]:

@@ -196,6 +196,10 @@ def _scan(
             leaks += (
                 replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
             )
+        elif not is_site and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
+            name = entry.display_path
+            lifted = read_file(_name(entry.path), content, limits)
+            leaks += scanner.scan_schema(name, content, lifted, is_content=context.holds(name))
         else:
             pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
             leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
@@ -217,14 +221,28 @@ def _extract(
     # A file too large to be a record is still scanned, up to the scan's own limit.
     if source is not None and isinstance(content := source.read(), bytes):
         return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
+    if (stored := _read(entry.path, limits)) is None:
+        return [unreadable(DAMAGED)]
+    return read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
+
+
+def _read(path: str, limits: Limits) -> bytes | None:
     try:
-        with FileIO(entry.path) as file:
+        with FileIO(path) as file:
             # read(n) allocates n bytes, so the limit is passed only for a file that exceeds it.
             is_huge = os.fstat(file.fileno()).st_size > limits.file_bytes
-            content = file.read(limits.file_bytes + 1) if is_huge else file.read()
+            return file.read(limits.file_bytes + 1) if is_huge else file.read()
     except OSError:
-        return [unreadable(DAMAGED)]
-    return read_file(_name(entry.path), content, limits, clean_texts=clean_cache)
+        return None
+
+
+def _is_schema(entry: _Entry) -> bool:
+    path = entry.display_path
+    return (
+        not entry.problem
+        and path.startswith(("schemas/", "site_config/profiles/"))
+        and path.endswith(".yaml")
+    )
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:

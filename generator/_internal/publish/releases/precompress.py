@@ -9,7 +9,7 @@ import posixpath
 import stat
 import zlib
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from functools import cache
+from functools import cache, lru_cache
 from importlib import import_module
 from io import BufferedWriter, FileIO
 from pathlib import Path
@@ -57,8 +57,9 @@ def compress(
         if (content := contents.get(path)) is None:
             with FileIO(source) as file:
                 content = file.read()
+        pack = _compressed_asset if path.startswith(_ASSETS) else _compressed
         for ending in missing:
-            packed = _compressed(content, ending, path)
+            packed = pack(content, ending, path)
             if len(packed) < len(content):
                 write_bytes(packed, f"{source}{ending}")
                 count += 1
@@ -137,6 +138,10 @@ def _compressed(content: bytes, ending: str, path: str) -> bytes:
     window = min(max(len(content).bit_length(), _WINDOWS.start), _WINDOWS.stop - 1)
     compressed: bytes = brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality, lgwin=window)
     return compressed
+
+
+# Every site has the same few assets, and they take longer than all pages of a village.
+_compressed_asset = lru_cache(maxsize=64)(_compressed)
 
 
 def gunzip(packed: bytes, most: int) -> bytes | None:
