@@ -16,8 +16,6 @@ import pytest
 
 from tests.support.hypothesis_examples import load_profiles
 from tests.support.once import made_once
-from tests.support.startup.remembered import remembering
-from tests.support.startup.search_path import python_path
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -54,7 +52,6 @@ if "TMPDIR" not in os.environ and _may_work_in(_MEMORY):
 # Hundreds of processes are started that load the same modules: what one has compiled the others read.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
-os.environ["PYTHONPATH"] = python_path(*filter(None, [os.environ.get("PYTHONPATH")]))
 
 
 # Nor may what somebody set for their own git, or a repository around the tests, decide how one ends.
@@ -85,12 +82,6 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
 def pytest_collection_finish() -> None:
     """Keep modules and tests out of every later garbage collection, in forked workers too."""
     gc.freeze()
-
-
-@pytest.fixture(scope="session", autouse=True)
-def _remembered() -> Iterator[None]:
-    with remembering():
-        yield
 
 
 @pytest.fixture(scope="session")

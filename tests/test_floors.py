@@ -114,9 +114,16 @@ def tree_of(name: str) -> ast.Module:
     return ast.parse(MODULES[name].read_text(encoding="utf-8"))
 
 
+@cache
+def nodes_of(name: str) -> list[ast.AST]:
+    """Return the nodes of a module that any rule looks at."""
+    kinds = (ast.Import, ast.ImportFrom, ast.Attribute, ast.ClassDef)
+    return [node for node in ast.walk(tree_of(name)) if isinstance(node, kinds)]
+
+
 def imports_of(name: str) -> Iterator[str]:
     """Yield the full name of every module that a module imports, wherever the import stands."""
-    for node in ast.walk(tree_of(name)):
+    for node in nodes_of(name):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
@@ -201,7 +208,7 @@ def test_time_comes_in_as_an_argument():
         f"{name}, line {node.lineno}, looks at the clock"
         for name in MODULES
         if FLOOR.get(folder_of(name), 0) < FLOOR["commands"] and not name.endswith(CLOCK_DOOR)
-        for node in ast.walk(tree_of(name))
+        for node in nodes_of(name)
         if isinstance(node, ast.Attribute)
         and isinstance(node.value, ast.Name)
         and (node.value.id, node.attr) in CLOCK
@@ -218,7 +225,7 @@ def test_no_two_classes_of_one_folder_have_the_same_name():
     names = Counter(
         (MODULES[name].parent, node.name)
         for name in MODULES
-        for node in ast.walk(tree_of(name))
+        for node in nodes_of(name)
         if isinstance(node, ast.ClassDef)
     )
 

@@ -8,22 +8,21 @@ from pathlib import Path
 import pytest
 
 from tests.support.build import furnished
-from tests.support.build.light import LIGHT, build
+from tests.support.build.light import build, light_county
 from tests.support.counties import changed
 from tests.support.once import made_once
-from tests.support.sample import copy_sample
 
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
     """Return the light part of the sample county."""
-    return copy_sample(tmp_path / "county", *LIGHT)
+    return light_county(tmp_path / "county")
 
 
 @pytest.fixture(scope="session")
 def sample_once(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the light part of the sample county, which was built and is not to be changed."""
-    return made_once(tmp_path_factory, "light", lambda root: build(copy_sample(root, *LIGHT)))
+    return made_once(tmp_path_factory, "light", lambda root: build(light_county(root)))
 
 
 @pytest.fixture

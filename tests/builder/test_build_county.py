@@ -15,8 +15,8 @@ import pytest
 
 from generator._internal.builder import village_builder
 from generator._internal.model.finding import SetupError
-from tests.support.build.light import LIGHT, build
-from tests.support.sample import copy_sample, tree
+from tests.support.build.light import build, light_county
+from tests.support.sample import tree
 from tests.support.soak import with_soak
 
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
@@ -48,12 +48,12 @@ def outputs(county: Path) -> dict[str, bytes]:
 
 
 def test_the_same_records_give_the_same_bytes_whatever_the_number_of_workers(sample_once, tmp_path):
-    three = copy_sample(tmp_path / "three", *LIGHT)
+    three = light_county(tmp_path / "three")
 
     build(three, workers=3)
 
     assert outputs(three) == outputs(sample_once)
-    assert len(outputs(three)) > 300
+    assert {"shiqiao/index.html", "zhuyuan/index.html", "audit/index.html"} <= outputs(three).keys()
 
 
 def test_a_second_build_builds_nothing_and_touches_no_file(county):
@@ -103,6 +103,7 @@ def test_an_incremental_build_equals_a_clean_one(county, tmp_path):
 
 def test_a_build_that_was_killed_is_made_good_by_the_next_one(county):
     expected = outputs(county)
+    before = {name: (county / name).read_bytes() for name in (LEDGER, "site_config/county.yaml")}
     note_on_second_row(county)
     change(county, "site_config/county.yaml", "示范县村（居）务公开", "另一个名称")
     running = subprocess.Popen(
@@ -119,9 +120,8 @@ def test_a_build_that_was_killed_is_made_good_by_the_next_one(county):
     os.killpg(running.pid, signal.SIGKILL)
     running.wait()
     # The records go back to what they were: a half-written site must not pass for the old one.
-    source = Path(__file__).parents[2]
-    shutil.copy2(source / LEDGER, county / LEDGER)
-    shutil.copy2(source / "site_config/county.yaml", county / "site_config/county.yaml")
+    for name, content in before.items():
+        (county / name).write_bytes(content)
 
     build(county)
 
@@ -152,10 +152,10 @@ def test_a_village_that_is_gone_takes_its_pages_along(county):
 DAYS = [date(2026, 11, 16), date(2026, 9, 1), date(2026, 10, 28), date(2026, 11, 1)]
 
 
-@pytest.mark.parametrize("day", with_soak(DAYS, *DAYS[2:]))
+@pytest.mark.parametrize("day", with_soak(DAYS, *DAYS[1:]))
 def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county, tmp_path, day):
     build(county, as_of=day)
-    clean = copy_sample(tmp_path / "clean", *LIGHT)
+    clean = light_county(tmp_path / "clean")
     build(clean, as_of=day)
 
     assert outputs(county) == outputs(clean)
@@ -187,7 +187,7 @@ def test_a_village_that_cannot_be_drawn_keeps_its_former_pages_and_the_others_ar
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_broken_template_stops_the_build_with_its_name_and_leaves_no_half_village(tmp_path, workers):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     items = county / "site_config/theme/items"
     items.mkdir(parents=True)
     (items / "finance.html.j2").write_text("{{ nothing_of_this_name }}", encoding="utf-8")

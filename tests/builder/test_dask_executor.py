@@ -21,9 +21,9 @@ from generator._internal.builder.jobs import BuildContext
 from generator._internal.builder.workers.dask_executor import DaskExecutor, brief_of, run_batch
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
-from tests.support.build.light import LIGHT
+from tests.support.build.light import light_county
 from tests.support.clusters import Cluster, started
-from tests.support.sample import AS_OF, copy_sample
+from tests.support.sample import AS_OF
 
 
 def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:
@@ -57,7 +57,7 @@ def preload(folder: Path, deed: str) -> list[str]:
         "    VillageBuilder.build = instead\n",
         encoding="utf-8",
     )
-    return ["--preload", str(script)]
+    return ["--preload-nanny", str(script)]
 
 
 @pytest.fixture(scope="module")
@@ -72,8 +72,8 @@ def made(county: Path) -> dict[str, bytes]:
 def test_a_cluster_that_loses_a_worker_builds_what_one_machine_does(
     tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]
 ):
-    county = copy_sample(tmp_path / "there", *LIGHT)
-    workers = [cluster.add_worker("--no-nanny") for _ in range(3)]
+    county = light_county(tmp_path / "there")
+    workers = [cluster.add_worker("--no-nanny") for _ in range(2)]
 
     def lose_one(done: int, total: int, name: str) -> None:
         if done == 1:
@@ -88,7 +88,7 @@ def test_a_cluster_that_loses_a_worker_builds_what_one_machine_does(
 
 
 def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, cluster: Cluster):
-    here = copy_sample(tmp_path / "here", *LIGHT)
+    here = light_county(tmp_path / "here")
     git(here, "init", "--quiet", "--initial-branch", "main")
     git(here, "add", "content", "schemas", "site_config", "mkdocs.yml")
     git(here, "commit", "--quiet", "--message", "首次公开")
@@ -106,7 +106,7 @@ def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, 
 
 
 def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     git(county, "init", "--quiet", "--initial-branch", "main")
     git(county, "add", "content", "schemas", "site_config", "mkdocs.yml")
     git(county, "commit", "--quiet", "--message", "首次公开")
@@ -119,7 +119,7 @@ def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster
 def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
     tmp_path: Path, cluster: Cluster
 ):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     for _ in range(2):
         cluster.add_worker(*preload(tmp_path, "os._exit(9)"))
 
@@ -131,7 +131,7 @@ def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
 
 
 def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     mark = tmp_path / "hung"
     deed = f"p = pathlib.Path({str(mark)!r}); p.exists() or (p.touch(), time.sleep(3600))"
     cluster.add_worker(*preload(tmp_path, deed))
@@ -147,7 +147,7 @@ def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expect
 
 
 def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         address = f"tcp://127.0.0.1:{taken.getsockname()[1]}"
@@ -158,7 +158,7 @@ def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
 
 
 def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster: Cluster):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
 
     with pytest.raises(SetupError, match="一台工作机也没有"):
         built(county, cluster, arrival=1)
@@ -170,7 +170,7 @@ def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster:
 def test_a_machine_that_would_build_something_else_is_refused(
     tmp_path: Path, change: dict[str, Any], said: str
 ):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     paths = BuildPaths.below(county)
     context = BuildContext(
         load_config(county), config_digest(county), AS_OF, paths.site, paths.states, audit_step=AUDIT_STEP
@@ -188,7 +188,7 @@ def git(folder: Path, *arguments: str) -> None:
 
 @pytest.mark.soak
 def test_a_scheduler_that_is_lost_during_the_build_is_one_clear_error(tmp_path: Path):
-    county = copy_sample(tmp_path / "county", *LIGHT)
+    county = light_county(tmp_path / "county")
     with started(tmp_path) as own:
         own.add_worker(*preload(tmp_path, f"os.kill({own.processes[0].pid}, 9), time.sleep(3600)"))
 

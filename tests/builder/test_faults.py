@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
+from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed
 from tests.support.sample import tree
 
@@ -146,7 +147,7 @@ def test_a_file_in_the_place_of_a_folder_is_named_and_nothing_else_is_touched(co
     shutil.rmtree(copied / "site/xi")
     (copied / "site/xi").write_text("mine", encoding="utf-8")
 
-    done = started(copied)
+    done = cunwu(*command(copied)[3:])
 
     assert done.returncode == 3
     assert "site/xi" in done.stderr and "应当是文件夹" in done.stderr
@@ -195,6 +196,7 @@ def test_a_second_build_says_that_it_waits_and_goes_on_when_the_first_is_killed(
     assert pages(copied) == noted
 
 
+@pytest.mark.soak
 def test_two_builds_at_once_leave_what_one_would(copied, noted):
     changed(copied, LEDGER, NOTE)
     both = [subprocess.Popen(command(copied), cwd=ROOT, stderr=subprocess.DEVNULL) for _ in range(2)]
@@ -217,7 +219,7 @@ def test_the_workers_of_a_build_that_was_killed_end_and_hold_no_lock(tmp_path):
     running.kill()
     running.wait()
 
-    done = started(root, "--wait", "30")
+    done = cunwu(*command(root, "--wait", "30")[3:])
 
     assert done.returncode == 0, done.stderr
     assert not [pid for pid in workers if runs(pid)]

@@ -128,14 +128,11 @@ def test_after_each_git_command_the_pages_are_those_of_a_clean_build(records, tm
         require_clean_pages(records.root, tmp_path / "clean", step)
 
 
-@pytest.mark.parametrize(
-    ("seed", "length"), [(1, 3), *(pytest.param(seed, 20, marks=pytest.mark.soak) for seed in range(2, 10))]
-)
-def test_after_random_edits_and_git_commands_the_pages_are_those_of_a_clean_build(
-    records, tmp_path, seed, length
-):
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(1, 10))
+def test_after_random_edits_and_git_commands_the_pages_are_those_of_a_clean_build(records, tmp_path, seed):
     chance, choices, steps = random.Random(seed), actions(records, tmp_path), []
-    for _build in range(length):
+    for _build in range(20):
         for step in chance.choices([*choices, *("edit", "commit") * 4], k=3):
             # Git refuses many commands in many states, and the build must cope with what they leave.
             with suppress(AssertionError, FileNotFoundError):

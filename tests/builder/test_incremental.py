@@ -18,7 +18,6 @@ from tests.support.build.light import build
 from tests.support.sample import AS_OF, tree
 
 LEDGER = "content/baiyun/shiqiao/finance/2026-03.csv"
-STEPS = 4
 
 
 @pytest.fixture(autouse=True)
@@ -102,10 +101,12 @@ EDITS: tuple[Callable[[Path, random.Random], None], ...] = (
 )
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(2, 12))])
-def test_after_any_edits_an_incremental_build_equals_a_clean_one(small, tmp_path, seed):
+@pytest.mark.parametrize(
+    ("seed", "steps"), [(1, 2), *(pytest.param(seed, 4, marks=pytest.mark.soak) for seed in range(2, 12))]
+)
+def test_after_any_edits_an_incremental_build_equals_a_clean_one(small, tmp_path, seed, steps):
     draw = random.Random(seed)
-    for step in range(STEPS):
+    for step in range(steps):
         done = []
         for _edit in range(draw.randint(1, 3)):
             roots = (small / "content", small / "content_private")

@@ -27,7 +27,7 @@ from generator._internal.system.packed_text import pack_text
 from tests.support import counties
 from tests.support.build import furnished
 from tests.support.pages.summaries import made_up_fields
-from tests.support.sample import AS_OF, copy_sample
+from tests.support.sample import AS_OF
 
 # A village of forty pages may cost a process so many bytes: a city has 4,338 of them.
 MOST_KEPT, MOST_SUMMED = 4_500, 500
@@ -87,7 +87,7 @@ def kept_by_build(root: Path) -> int:
 def test_a_village_that_is_built_costs_the_first_process_a_few_kilobytes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
-    root = copy_sample(tmp_path / "county")
+    root = furnished.furnished(tmp_path / "county")
     shutil.rmtree(root / "content")
     add_villages(root, range(20))
     # What is loaded once is no village's.

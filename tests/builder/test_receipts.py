@@ -12,10 +12,10 @@ from generator._internal.importer.receipts.attach_receipts import ReceiptTarget,
 from generator._internal.model.finding import SetupError
 from generator._internal.records.find_files import walk_county
 from generator._internal.reports.county_check import check_county
-from tests.support.build.light import LIGHT, build
+from tests.support.build.light import build
 from tests.support.build.sample_site import commit
 from tests.support.receipts import paper, photograph
-from tests.support.sample import AS_OF, copy_sample, tree
+from tests.support.sample import AS_OF, tree
 
 STEM, ROW = "2026-03", "004"
 PAGE = f"site/shiqiao/finance/{STEM}/index.html"
@@ -44,11 +44,6 @@ def warnings(county: Path) -> list[str]:
 
 
 @pytest.fixture
-def county(tmp_path: Path) -> Path:
-    return copy_sample(tmp_path / "county", *LIGHT)
-
-
-@pytest.fixture
 def attached(built_county: Path) -> tuple[Path, str]:
     (digest,) = attach(built_county, UploadedFile("a.jpg", photograph(400, 300), "电费发票"))
     return built_county, digest
@@ -70,10 +65,8 @@ def test_a_receipt_is_shown_beside_its_payment_and_copied_below_its_village(atta
     assert warnings(county) == []
 
 
-def test_a_table_without_receipts_shows_no_such_column(county):
-    build(county)
-
-    assert "票据" not in (county / PAGE).read_text(encoding="utf-8")
+def test_a_table_without_receipts_shows_no_such_column(sample_once):
+    assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
 
 
 def test_those_of_a_period_stand_below_its_rows(county):

@@ -12,7 +12,6 @@ import pytest
 
 from tests.support.git.recording import Records
 from tests.support.sample import ROOT, copy_sample, tree
-from tests.support.startup.search_path import python_path
 
 DAY = "2026-10-20"
 LEDGER = "content/qingxi/qingshi/finance/2026-09.csv"
@@ -33,7 +32,7 @@ class Machine:
 
 HERE = Machine("here", "Asia/Shanghai", "C", "0", 0o022, 1)
 OTHERS = (
-    Machine("a/folder/much deeper down", "America/New_York", "C.UTF-8", "1", 0o077, 2),
+    Machine("a/那里/much deeper down", "America/New_York", "C.UTF-8", "1", 0o077, 2),
     # No locale of that name is installed: as on a machine that was set up in part.
     Machine("那里", "UTC", "zh_CN.UTF-8", "random", 0o002, 3, {"LC_ALL": "zh_CN.UTF-8", "LANGUAGE": "zh"}),
 )
@@ -42,7 +41,14 @@ OTHERS = (
 @pytest.fixture(scope="module")
 def origin(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a repository of the sample county in which one amount was corrected."""
-    root = copy_sample(tmp_path_factory.mktemp("origin") / "county")
+    root = copy_sample(
+        tmp_path_factory.mktemp("origin") / "county",
+        "_county",
+        "qingxi/_township",
+        "qingxi/qingshi",
+        "baiyun/_township",
+        "baiyun/hexin",
+    )
     records = Records(root)
     records.write(".gitignore", "/site/\n/site-audit/\n/build/\n")
     records.commit("2026-10-12", "公开")
@@ -63,7 +69,7 @@ def built(origin: Path, work: Path, machine: Machine) -> dict[str, bytes]:
         "TZ": machine.zone,
         "LANG": machine.locale,
         "PYTHONHASHSEED": machine.seed,
-        "PYTHONPATH": python_path(ROOT),
+        "PYTHONPATH": str(ROOT),
         **machine.more,
     }
     command = [sys.executable, "-m", "generator.cli", "build", "--as-of", DAY, "--root", str(root)]
@@ -88,7 +94,11 @@ def first(origin: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, b
     return built(origin, tmp_path_factory.mktemp("first"), HERE)
 
 
-@pytest.mark.parametrize("machine", OTHERS, ids=lambda machine: f"{machine.zone}-{machine.workers}")
+@pytest.mark.parametrize(
+    "machine",
+    [OTHERS[0], pytest.param(OTHERS[1], marks=pytest.mark.soak)],
+    ids=lambda machine: f"{machine.zone}-{machine.workers}",
+)
 def test_place_zone_locale_seed_umask_and_processes_change_no_byte(
     origin: Path, first: dict[str, bytes], tmp_path: Path, machine: Machine
 ):

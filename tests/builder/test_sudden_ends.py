@@ -19,7 +19,8 @@ import pytest
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
-from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
+from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages
+from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, ROOT, changed
 
 _DAY_NS = 86_400_000_000_000
@@ -87,7 +88,7 @@ def test_a_full_disk_is_named_and_the_build_goes_on_when_there_is_room(tmp_path,
     changed(root, LEDGER, NOTE)
     with small_disk(root / "site", 200_000) as is_disk:
         if is_disk:
-            done = started(root)
+            done = cunwu(*command(root)[3:])
         else:
             # Where nothing can be mounted, no file may grow beyond a limit: the same call fails.
             done = subprocess.run(
@@ -132,7 +133,7 @@ def test_a_folder_that_must_not_be_written_is_named_and_nothing_changes(copied, 
     before = pages(copied)
     changed(copied, LEDGER, NOTE)
     with read_only(copied / name):
-        done = started(copied)
+        done = cunwu(*command(copied)[3:])
 
     assert done.returncode == 3, done.stderr
     assert str(copied / name) in done.stderr and "只读的盘" in done.stderr

@@ -11,7 +11,7 @@ import pytest
 
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.model.finding import SetupError
-from tests.support.git.repositories import Repo
+from tests.support.git.repositories import Repo, without_hooks
 from tests.support.privacy.generators import citizen, mobile
 
 RNG = Random(23)
@@ -39,7 +39,8 @@ def server(here: Repo, tmp_path: Path) -> Repo:
     install_hooks(hub.root, is_server=True, force=False)
     here.git("remote", "add", "origin", hub.root)
     here.commit(content__a=CLEAN)
-    here.git("push", "--quiet", "origin", "main")
+    with without_hooks(hub.root):
+        here.git("push", "--quiet", "origin", "main")
     return hub
 
 
@@ -128,8 +129,9 @@ def remote(guarded: Repo, tmp_path: Path) -> Repo:
     """Return a bare repository that does not guard itself, to which ``guarded`` pushes."""
     hub = Repo(tmp_path / "plain.git", bare=True)
     guarded.git("remote", "add", "origin", hub.root)
-    guarded.commit(content__a=CLEAN)
-    guarded.git("push", "--quiet", "origin", "main")
+    with without_hooks(guarded.root / ".git"):
+        guarded.commit(content__a=CLEAN)
+        guarded.git("push", "--quiet", "origin", "main")
     return hub
 
 

@@ -23,6 +23,7 @@ from tests.support.importer.habits import (
 )
 from tests.support.importer.making import xlsx
 from tests.support.importer.reading import county
+from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.hypothesis
 KINDS = {"ledger": (ledger, LEDGER_HABITS), "list": (subsidy_list, LIST_HABITS)}
@@ -30,11 +31,11 @@ RIGHT, STOPPED, WRONG = "right", "stopped", "wrong"
 
 
 def sheets(
-    kind: str, words: dict[str, tuple[str, ...]], most: int, *always: str
+    kind: str, words: dict[str, tuple[str, ...]], most: int, count: int, *always: str
 ) -> Iterator[tuple[int, Sheet]]:
     """Yield sheets with one to ``most`` habits, each with the seed that makes it again."""
     make, habits = KINDS[kind]
-    for seed in range(scaled(400)):
+    for seed in range(count):
         chance = Random(seed)
         yield seed, make(chance, words, {*chance.sample(habits, chance.randint(1, most)), *always})
 
@@ -59,24 +60,28 @@ def outcome(sheet: Sheet) -> str:
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
-def test_a_sound_sheet_is_never_wrong(kind: str, words: dict[str, tuple[str, ...]]):
-    assert [seed for seed, sheet in sheets(kind, words, 8) if outcome(sheet) == WRONG] == []
+@pytest.mark.parametrize("count", with_soak((20, 400), 400))
+def test_a_sound_sheet_is_never_wrong(kind: str, words: dict[str, tuple[str, ...]], count: int):
+    assert [seed for seed, sheet in sheets(kind, words, 8, count) if outcome(sheet) == WRONG] == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
+@pytest.mark.parametrize("count", with_soak((20, 400), 400))
 def test_a_clerk_s_own_wrong_total_or_closing_always_stops_the_import(
-    kind: str, words: dict[str, tuple[str, ...]]
+    kind: str, words: dict[str, tuple[str, ...]], count: int
 ):
-    mistaken = [(seed, sheet) for seed, sheet in sheets(kind, words, 6, "mistake") if sheet.is_mistaken]
+    mistaken = [
+        (seed, sheet) for seed, sheet in sheets(kind, words, 6, count, "mistake") if sheet.is_mistaken
+    ]
 
-    assert len(mistaken) > 20
+    assert len(mistaken) > count / 5
     assert [seed for seed, sheet in mistaken if outcome(sheet) != STOPPED] == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_nearly_nine_in_ten_sheets_with_up_to_three_habits_go_in_at_once(kind: str):
-    outcomes = Counter(outcome(sheet) for _seed, sheet in sheets(kind, USUAL, 3))
+    outcomes = Counter(outcome(sheet) for _seed, sheet in sheets(kind, USUAL, 3, scaled(400)))
 
     assert outcomes[WRONG] == 0
     assert outcomes[RIGHT] >= 0.88 * outcomes.total()

@@ -246,13 +246,13 @@ def test_more_than_9999_rows_go_in(root):
     assert report.placed[0].rows()[-1]["编号"] == "10001"
 
 
-def test_a_county_whose_schema_has_four_digits_is_reported_once(root):
+def test_a_county_whose_schema_has_too_few_digits_is_reported_once(root):
     schema = root / "schemas/subsidy.yaml"
-    narrow = schema.read_text("utf-8").replace("{3,6}", "{3,4}")
+    narrow = schema.read_text("utf-8").replace("{3,6}", "{3,3}")
     schema.unlink()
     schema.write_text(narrow, "utf-8")
 
-    report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_050))))
+    report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(1_050))))
 
     errors = [finding.finding.code for _file, finding in report.all_findings() if finding.finding.is_error]
     assert errors == ["sheet-too-many-rows"]

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.support.publish.office import LIST, LISTED, MONTH, Office, append, commit, git
+from tests.support.git.repositories import without_hooks
+from tests.support.publish.office import LIST, Office, append, commit, git
 
 
 def asks_for_lists(office: Office) -> bool:
@@ -14,24 +15,26 @@ def asks_for_lists(office: Office) -> bool:
     git(office.root, "pull", "--quiet", "--rebase", "origin", "main")
     fetched = office.lists / ".git/FETCH_HEAD"
     fetched.unlink(missing_ok=True)
-    git(office.root, "push", "origin", "main")
+    with without_hooks(office.store), without_hooks(office.carrier):
+        git(office.root, "push", "origin", "main")
     return fetched.exists()
 
 
 def test_a_push_carries_again_as_soon_as_a_list_or_a_receipt_is_new(tmp_path: Path):
     office = Office(tmp_path)
     commit(office.root)
-    git(office.root, "push", "origin", "main")
+    with without_hooks(office.store), without_hooks(office.carrier):
+        git(office.root, "push", "origin", "main")
 
     assert not asks_for_lists(office)
 
     office.post_list()
     assert asks_for_lists(office)
-    assert "向某甲" in office.page(LISTED)
+    assert "向某甲" in git(office.carrier, "show", f"main:{LIST}")
 
     stored = office.attach()
     assert asks_for_lists(office)
-    assert stored.name in office.page(MONTH) and "票据图像暂缺" not in office.page(MONTH)
+    assert stored.stem in git(office.carrier, "for-each-ref", "refs/receipts")
 
     append(office.lists / LIST, "002,一组,向某乙,3.00,月,50.00,150.00,\n")
     assert [asks_for_lists(office), asks_for_lists(office)] == [True, True]

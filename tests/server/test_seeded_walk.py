@@ -87,9 +87,10 @@ def _facts(told: dict[str, Any]) -> tuple[str, ...]:
 class Walk:
     """Takes steps on a server, and after each compares what is served with what was."""
 
-    def __init__(self, folder: Path, seed: int) -> None:
+    def __init__(self, folder: Path, seed: int, *, through_hooks: bool) -> None:
+        self.through_hooks = through_hooks
         self.server, self.draw = HookedServer(folder), Random(seed)
-        self.server.begin()
+        self.server.begin_in_process()
         self.editor = Editor(self.server, self.draw)
         self.report = self.server.corrections()
         (self.pages, self.years), self.told = self._pages(), self._corrections()
@@ -114,7 +115,11 @@ class Walk:
         is_local = all(path.count("/") > 2 and path.startswith("content/") for path in touched)
         self.held -= {path.split("/")[2] for path in touched} if is_local else set(VILLAGES)
         self.server.send_lists()
-        said = self.server.push()
+        if self.through_hooks:
+            said = self.server.push()
+        else:
+            done = self.server.deliver()
+            said = done.stdout + done.stderr
         assert "没有发布，" not in said, said
         self._compare(said, still=self.held)
 
@@ -260,7 +265,7 @@ def _tells(path: str, page: str) -> bool:
 
 def walk(folder: Path, seed: int, rounds: int) -> None:
     """Walk ``rounds`` times through every kind of step, in an order and with edits that ``seed`` draws."""
-    walker = Walk(folder, seed)
+    walker = Walk(folder, seed, through_hooks=rounds > 1)
     draw = walker.draw
 
     def sound() -> None:

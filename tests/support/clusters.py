@@ -12,13 +12,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from tests.support.startup.search_path import python_path
-
 ROOT = Path(__file__).parents[2]
 QUIET = {
     "DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED": "False",
     "DASK_DISTRIBUTED__SCHEDULER__WORKER_TTL": "60s",
-    "PYTHONPATH": python_path(ROOT),
+    # A worker that is started anew need not load Dask again.
+    "DASK_DISTRIBUTED__WORKER__MULTIPROCESSING_METHOD": "fork",
+    "PYTHONPATH": str(ROOT),
 }
 
 

@@ -2,17 +2,27 @@
 
 from __future__ import annotations
 
+import shutil
 from datetime import date
 from pathlib import Path
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.builder.build_report import BuildReport
-from tests.support.sample import AS_OF
+from tests.support.sample import AS_OF, lean_sample
 
-# Two villages and three offices of the sample, which is more than one process builds alone; the two villages
-# that are left out take as long again.
+# Two villages and three offices of the sample, which is more than one process builds alone.
 LIGHT = ("_county", "baiyun/_township", "baiyun/shiqiao", "qingxi/_township", "qingxi/zhuyuan")
+
+
+def light_county(root: Path) -> Path:
+    """Return ``root`` with the ledgers, subsidies and notices of those."""
+    office = lean_sample(root, "finance", "subsidy", "notice", villages=LIGHT) / "content/_county"
+    for folder in office.glob("*/"):
+        if folder.name != "notice":
+            shutil.rmtree(folder)
+    (office / "publications.csv").unlink()
+    return root
 
 
 def build(county: Path, *, workers: int = 1, as_of: date = AS_OF) -> BuildReport:

@@ -7,7 +7,8 @@ import os
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 
@@ -70,6 +71,17 @@ class Repo:
     def stored(self) -> bytes:
         """Return every object that the repository stores, reachable or not, one after another."""
         return self.output("cat-file", "--batch", "--batch-all-objects")
+
+
+@contextmanager
+def without_hooks(git_folder: Path) -> Iterator[None]:
+    """Switch a repository's hooks off for a step that only prepares a test: each starts Python."""
+    config = ["git", "config", "--file", str(git_folder / "config")]
+    subprocess.run([*config, "core.hooksPath", os.devnull], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run([*config, "--unset", "core.hooksPath"], check=True)
 
 
 def copy_of(make: Callable[[Path], object], target: Path) -> Path:

@@ -11,7 +11,7 @@ from unittest.mock import patch
 from generator._internal.git.queries import stored_setting
 from tests.support.cli import cunwu
 from tests.support.counties import lean
-from tests.support.git.repositories import Repo, allow, left_alone, make_key
+from tests.support.git.repositories import Repo, allow, left_alone, make_key, without_hooks
 from tests.support.new_counties import QINGXI, init_county
 from tests.support.publish.shown_county import (
     AUGUST,
@@ -82,7 +82,7 @@ class HookedServer(ShownCounty):
         if is_night:
             (self.work / ".git/cunwu-looked").unlink(missing_ok=True)
             variables["CUNWU_NIGHT"] = "1"
-        with patch.dict(os.environ, variables):
+        with patch.dict(os.environ, variables), without_hooks(self.store):
             return self.on_server("deploy", self.www)
 
     def install(self, *options: str | Path) -> None:
