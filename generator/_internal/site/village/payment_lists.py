@@ -1,0 +1,150 @@
+"""What a list of payments to households says first: its rates, its total and the last day to object."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO, Table
+from generator._internal.site.answers.answer_rows import has_doubtful_total
+from generator._internal.site.answers.time_spans import begun
+from generator._internal.site.parts.number_text import YUAN, day_beside, exact_amount, in_unit
+from generator._internal.site.public_table import totals_of_closed
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village_data import VillageData
+
+_MOST_RATES = 3
+
+
+class PaymentsView(NamedTuple):
+    """The head of a list: ``figures`` are its rates or its kinds of aid, as (label, number, unit).
+
+    ``subtotals`` are (group, count, sum). ``last_day`` is "" unless the list is on display.
+    """
+
+    scheme: str
+    period: str
+    year: int
+    figures: tuple[tuple[str, str, str], ...]
+    count: str
+    total: str
+    last_day: str
+    subtotals: tuple[tuple[str, str, str], ...]
+
+
+def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView | None:
+    """Return the head of a list of payments whose rows are shown; None for any other record."""
+    table = village_data.tables.get(resource.path)
+    if table is None or not (total := list_total(resource)):
+        return None
+    kinds = tuple(
+        (kind, _number(paid), translate_term(YUAN)) for kind, _rows, paid in _sums(table, "category")
+    )
+    groups = tuple((group, _count(rows), _yuan(paid)) for group, rows, paid in _sums(table, "group"))
+    return PaymentsView(
+        scheme=resource.subject,
+        period=resource.period.title,
+        year=resource.period.start.year,
+        figures=kinds or tuple(_rate_figures(table)),
+        count=_count(len(table)),
+        total=total,
+        last_day=_last_day(village_data, resource),
+        subtotals=groups if len(groups) > 1 else (),
+    )
+
+
+def list_total(resource: Resource) -> str:
+    """Return the sum of a list of payments, which stays public after its display; "" for other records."""
+    schema = resource.item.schema
+    money = schema.name_of("amount")
+    if not resource.item.is_private or resource.is_held_back or money is None or has_doubtful_total(resource):
+        return ""
+    total, field = totals_of_closed(resource).sums.get(money), schema.field_named(money)
+    return _yuan(total) if total is not None and field.unit == YUAN and not field.privacy else ""
+
+
+def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
+    """Return the newest subsidy's rate or total, its day for objections or its period, and its address."""
+    lists = begun(
+        village_data, village_data.items.get("subsidy") or village_data.items.get("welfare_list", ())
+    )
+    if not lists:
+        return None
+    newest = max(lists, key=lambda one: (bool(_last_day(village_data, one)), one.period))
+    table, total = village_data.tables.get(newest.path), list_total(newest)
+    fact = _("{title}合计{total}").format(title=newest.subject, total=total) if total else newest.subject
+    rates = _rates(table) if table is not None and not table.schema.name_of("category") else {}
+    if len(rates) == 1:
+        ((measure, paid),) = rates.items()
+        wording = _("{title}每{unit}{rate}起") if len(set(paid)) > 1 else _("{title}每{unit}{rate}")
+        fact = wording.format(title=newest.subject, unit=translate_term(measure), rate=_yuan(min(paid)))
+    last = _last_day(village_data, newest)
+    when = _("名单公示到{day}").format(day=last) if last else newest.period.title
+    return fact, _("待更正") if newest.is_held_back else when, village_data.resource_url(newest)
+
+
+def names_with_working(table: Table) -> Mapping[str, list[str]]:
+    """Return the column of names as HTML, each with the rate and quantity that a folded row would hide."""
+    person = table.schema.name_of("person")
+    if person is None or not _rates(table):
+        return {}
+    cells = []
+    for name, rate, quantity, measure in _cells(table, "person", "standard", "quantity", "measure"):
+        unit = _("个月") if measure == "月" else translate_term(measure)
+        working = f"{_yuan(rate)}×{Decimal(quantity).normalize():f}{unit}" if quantity else ""
+        cells.append(f'{escape_html(name or "")} <small class="how">{escape_html(working)}</small>')
+    return {person: cells}
+
+
+def _last_day(village_data: VillageData, resource: Resource) -> str:
+    obligation = village_data.obligations.get(resource.path)
+    display = obligation.display if obligation and resource.path in village_data.tables else None
+    if display is None or not display.is_running:
+        return ""
+    return day_beside(display.end, display.start.year)
+
+
+def _cells(table: Table, *roles: str) -> Iterable[tuple[Any, ...]]:
+    """Return each row's cells in ``roles``; no rows if the table lacks one of them."""
+    return zip(*(table.values.get(table.schema.name_of(role) or "", ()) for role in roles), strict=False)
+
+
+def _sums(table: Table, role: str) -> list[tuple[str, int, Decimal]]:
+    amounts: dict[str, list[Decimal]] = {}
+    for key, paid in _cells(table, role, "amount"):
+        amounts.setdefault(translate_term(str(key)) if key else _("未填"), []).append(paid or ZERO)
+    return [(key, len(paid), sum(paid, ZERO)) for key, paid in amounts.items()]
+
+
+def _rates(table: Table) -> dict[str, list[Decimal]]:
+    """Return the rows' rates by measure; none unless every row states its own, in 元."""
+    rates: dict[str, list[Decimal]] = {}
+    for rate, measure, quantity in _cells(table, "standard", "measure", "quantity"):
+        if not isinstance(rate, Decimal) or not measure or isinstance(quantity, str):
+            return {}
+        rates.setdefault(measure, []).append(rate)
+    return rates if any(one.role == "standard" and one.unit == YUAN for one in table.schema.fields) else {}
+
+
+def _rate_figures(table: Table) -> Iterator[tuple[str, str, str]]:
+    for measure, paid in _rates(table).items():
+        unit, steps = f"{translate_term(YUAN)}/{translate_term(measure)}", sorted(set(paid))
+        if len(steps) > _MOST_RATES:
+            yield _("标准"), f"{_number(steps[0])}–{_number(steps[-1])}", unit
+        else:
+            yield from ((_("标准"), _number(step), unit) for step in steps)
+
+
+def _count(rows: int) -> str:
+    return ngettext("{count} 笔", rows).format(count=f"{rows:,}")
+
+
+def _number(value: Decimal) -> str:
+    return exact_amount(Decimal(value)).removesuffix(".00")
+
+
+def _yuan(value: Decimal) -> str:
+    return in_unit(_number(value), YUAN)
