@@ -107,6 +107,17 @@ def test_a_corrected_row_keeps_its_link_without_a_word_about_receipts(root: Path
     assert [one for one in table.findings if "receipt" in one.finding.code] == []
 
 
+@pytest.mark.parametrize(("answer", "cell"), [("", "合同 2026-01"), ("无", "")])
+def test_an_empty_cell_takes_no_published_link_back_but_an_answer_does(root: Path, answer: str, cell: str):
+    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+
+    table = hand_in(
+        root, 7, f"{RENT},", more=",关联", said=("关联", "收村口1号门面租金", answer) if answer else None
+    )
+
+    assert cells(table, "关联") == [cell]
+
+
 def test_under_a_schema_without_the_column_the_summary_cites_the_contract(root: Path):
     schema = root / "schemas/finance.yaml"
     schema.write_text(re.sub(r", role: (link|meeting)", "", schema.read_text("utf-8")), "utf-8")

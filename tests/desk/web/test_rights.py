@@ -25,7 +25,7 @@ EXPECTED = (
     (r"POST /flags/.*/close", ("auditor",)),
     (r"\w+ /flags", ("township", "auditor")),
     (r"\w+ /questions/", PREPARERS),
-    (r"\w+ /(works|documents|nil|rows|contacts|submissions|preview/work)|\w+ /receipts$", PREPARERS),
+    (r"\w+ /(works|documents|nil|rows|contacts|links|submissions|preview/work)|\w+ /receipts$", PREPARERS),
     (r"POST /done/.*/(undo|ask-posting|dismiss)", PREPARERS),
     (r"POST /review/|GET /review/.*/return|POST /done/.*/(posting|sign-undo|decline)", ("supervisor",)),
     (r"GET /(review|done|receipts/|preview/submission)", READERS),

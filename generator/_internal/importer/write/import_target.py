@@ -59,7 +59,11 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     existing = path.read_bytes() if path.is_file() else None
     schema, display_path = draft.item.schema, config.display_path(path)
     canonical = canonical_csv(existing, schema, display_path) if existing else b""
-    header = {name for positions in draft.columns for name in positions} | set(header_of(canonical))
+    # The blank form has these columns, and most villages leave them empty.
+    seldom = set(map(schema.name_of, ("link", "meeting", "for_period", "off_books")))
+    header = {name for positions in draft.columns for name in positions if name not in seldom} | set(
+        header_of(canonical)
+    )
     written = parse_table_rows(canonical, schema, display_path) if existing else None
     before = written and stored_rows(canonical, display_path, draft.village, config)
     content = csv_content(schema, without_unsaid(draft.rows, schema, written or (), before or ()), header)

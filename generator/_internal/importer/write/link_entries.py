@@ -75,9 +75,7 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
     """Return a ledger with the links that its entries are ``published`` with, and that its sheet lacks."""
     schema = draft.item.schema
     day, lead = schema.name_of("date") or "", schema.name_of("lead") or ""
-    columns = [
-        name for name in map(schema.name_of, _ROLES) if name and all(name not in own for own in draft.columns)
-    ]
+    columns = [name for name in map(schema.name_of, _ROLES) if name]
     by_day: dict[str, list[Record]] = {}
     for record in draft.records:
         by_day.setdefault(record.cells.get(day, ""), []).append(record)
@@ -85,7 +83,8 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
     for record in draft.records:
         when = record.cells.get(day, "")
         rows = rows_like(record, published.get(when, ()), schema, by_day[when])
-        kept = {name: cell for name in columns if (cell := agreed(row.get(name, "") for row in rows))}
+        unstated = (name for name in columns if not record.cells[name])
+        kept = {name: cell for name in unstated if (cell := agreed(row.get(name, "") for row in rows))}
         if (summary := agreed(row[lead] for row in rows)) and summary.startswith(f"{record.cells[lead]}（"):
             kept[lead] = summary
         records.append(replace(record, cells={**record.cells, **kept}) if kept else record)
@@ -174,10 +173,14 @@ class LinkQuestions:
             for name in CITATION.findall(entry.summary)
             if name not in written.cells[self._column("lead")]
         )
-        things = things_of(self.books).meant(read_refs(link or ";".join(cited)), entry.day)
-        choices = [LinkChoice(*thing.ref, thing.name) for thing in things]
-        for one in meetings_of(self.books).named(meeting, entry.day)[:1]:
-            choices.append(LinkChoice(MEETING, meeting, f"{one.day} {one.title}"))
+        choices = []
+        # Also a link to nothing, so that she can take it back.
+        for ref in read_refs(link or ";".join(cited)):
+            names = (thing.name for thing in things_of(self.books).named(ref, entry.day))
+            choices.append(LinkChoice(*ref, next(names, ref.key)))
+        if meeting:
+            titles = (f"{one.day} {one.title}" for one in meetings_of(self.books).named(meeting, entry.day))
+            choices.append(LinkChoice(MEETING, meeting, next(titles, meeting)))
         return (LinkOffer(written, (choice,), is_accepted=True, is_earlier=True) for choice in choices)
 
     def _answer(self, offer: LinkOffer) -> str | None:
