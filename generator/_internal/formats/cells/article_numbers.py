@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 
-from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.formats.cells.numerals import chinese_number, read_sum
 from generator._internal.system.lazy_regex import lazy_regex
 
 NUMBER = "[0-9０-９〇零一二三四五六七八九十百]{1,5}"
@@ -15,6 +16,7 @@ STYLES = (
     lazy_regex(r"(?s)([0-9]{1,3})\s*[、.．)）](?![0-9])\s*(.*)"),
     lazy_regex(rf"(?s)[(（]({NUMBER})[)）]\s*(.*)"),
 )
+CHAPTER = lazy_regex(rf"第\s*{NUMBER}\s*(?:[章节]|部分)[^，。；]{{0,20}}")
 _SET_APART = lazy_regex(rf"(?s)第\s*({NUMBER})\s*条[\s:：]+(.*)")
 _ALONE = lazy_regex(rf"第?\s*({NUMBER})\s*条?")
 
@@ -26,6 +28,18 @@ def article_number(text: str) -> str:
         return ""
     number = match[1] if match[1].isdecimal() else read_sum(f"{match[1]}元")
     return "" if number is None else str(int(number))
+
+
+def usual_label(number: int) -> str:
+    """Return 第十二条 for 12."""
+    numeral = chinese_number(Decimal(number), "1").replace("〇", "零")
+    return f"第{numeral[1:] if numeral.startswith('一十') else numeral}条"
+
+
+def label_before(text: str, rest: str) -> str:
+    """Return the number as ``text`` prints it before its ``rest``."""
+    label = "".join(text.removesuffix(rest).split())
+    return label.rstrip(":：、.．") if "条" in label else label
 
 
 def split_numbers(texts: Sequence[str]) -> list[tuple[str, str]]:

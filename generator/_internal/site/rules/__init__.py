@@ -1,0 +1,1 @@
+"""Village rules: their articles, their editions, and what changed between them."""

@@ -1,0 +1,67 @@
+"""Reads the articles of village rules as they were adopted."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.formats.cells.article_numbers import usual_label
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.parts.html_tables import paragraphs
+
+
+class Article(NamedTuple):
+    """One article. ``label`` is its number as printed; ``cited`` adds the chapter if others share that.
+
+    ``opens`` are the headings that stand before it, ``former`` its numbers in the edition before.
+    """
+
+    number: int
+    anchor: str
+    label: str
+    cited: str
+    title: str
+    texts: tuple[str, ...]
+    opens: tuple[str, ...]
+    former: str
+
+
+def is_rule_book(table: Table) -> bool:
+    """Return whether the rows of ``table`` are numbered articles."""
+    return None not in (table.schema.name_of("number"), table.schema.name_of("text"))
+
+
+def article_table(resource: Resource) -> Table | None:
+    """Return the articles of a public edition of rules; None for any other record."""
+    if resource.item.cadence != "standing" or resource.is_held_back or resource.item.is_private:
+        return None
+    tables = list(filter(is_rule_book, resource.parts.values()))
+    return tables[0] if len(tables) == 1 else None
+
+
+def stated_start(resource: Resource) -> date | None:
+    """Return the day on which an edition says that it takes effect; None for any other record."""
+    if article_table(resource) is None:
+        return None
+    # The schemas of earlier releases have the field, but no ``in_force``.
+    name = resource.item.in_force.first if resource.item.in_force else "施行日期"
+    return next(iter(resource.table.values.get(name, ())), None)
+
+
+def read_articles(table: Table) -> tuple[Article, ...]:
+    """Return the articles of a rule book; a chapter runs on until another is named."""
+    roles = ("number", "label", "lead", "text", "chapter", "former")
+    names = [table.schema.name_of(role) or "" for role in roles]
+    articles, chapter = [], ""
+    for position, record in enumerate(table.records(), 1):
+        number, label, title, text, heading, former = (str(record.get(name) or "") for name in names)
+        count = int(number) if number.isdecimal() else position
+        label = label or (usual_label(count) if number.isdecimal() else number)
+        opens = paragraphs(heading) if heading != chapter else ()
+        chapter = heading or chapter
+        cited = " ".join((*paragraphs(chapter), label))
+        title = "" if title == label else title
+        articles.append(Article(count, f"a{position}", label, cited, title, paragraphs(text), opens, former))
+    is_unique = len({one.label for one in articles}) == len(articles)
+    return tuple(one._replace(cited=one.label) if is_unique else one for one in articles)

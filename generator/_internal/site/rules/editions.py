@@ -1,0 +1,123 @@
+"""Says which edition of a village's rules is in force."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.documents import change_remarks, day_of, head_cell
+from generator._internal.site.answers.time_spans import source_of
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.rules.articles import Article, article_table, read_articles, stated_start
+from generator._internal.site.village_data import VillageData
+
+RULES, _LEAD = "village_rules", "summary"
+
+
+class Edition(NamedTuple):
+    """A public edition, with the ``former`` one and the ``later`` ones, which may be held back."""
+
+    resource: Resource
+    articles: tuple[Article, ...]
+    former: Resource | None
+    later: tuple[Resource, ...]
+    replaced_by: Resource | None
+    is_coming: bool
+
+
+def edition_of(village_data: VillageData, resource: Resource) -> Edition | None:
+    """Return a record as an edition of rules; None if it is none, or is held back."""
+    if (table := article_table(resource)) is None:
+        return None
+    series = [one for one in village_data.items[resource.item.name] if one.slug == resource.slug]
+    former = next((one for one in reversed(series) if one.period < resource.period), None)
+    later = tuple(one for one in series if one.period > resource.period)
+    newest = next((one for one in reversed(later) if _has_begun(village_data, one)), None)
+    is_coming = not _has_begun(village_data, resource)
+    return Edition(resource, read_articles(table), former, later, newest, is_coming)
+
+
+def current_edition(village_data: VillageData) -> Edition | None:
+    """Return the village rules in force, or else the first to come."""
+    resources = sorted(village_data.items.get(RULES, ()), key=lambda one: bool(one.slug))
+    editions = (edition_of(village_data, one) for one in resources)
+    return next((one for one in editions if one and one.replaced_by is None), None)
+
+
+def edition_name(resource: Resource) -> str:
+    """Return 2026年版."""
+    return _("{year}年版").format(year=resource.period.start.year)
+
+
+def edition_note(village_data: VillageData, resource: Resource) -> str:
+    """Return that an edition is replaced or yet to come; "" for any other record."""
+    edition = edition_of(village_data, resource)
+    if edition and edition.replaced_by:
+        return _("已停用")
+    return _("尚未施行") if edition and edition.is_coming else ""
+
+
+def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
+    """Return the edition in force, since when, and its address."""
+    if (edition := current_edition(village_data)) is None:
+        return None
+    resource = edition.resource
+    second = next(_remarks(village_data, edition), _since(resource)).rstrip("。.")
+    return _sized(edition), second, village_data.resource_url(resource)
+
+
+def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
+    """Return the lead of an edition; only one that is not replaced answers everyday questions."""
+    resource, item = edition.resource, edition.resource.item
+    rules = translate_term(item.title)
+    if item.name == RULES and village_data.village.kind == "community":
+        rules = _("居民公约")
+    rules = (resource.slug and head_cell(resource, "lead")) or rules
+    asked = next((rule.asked for rule in item.answers if rule.name == _LEAD), ())
+    if edition.replaced_by:
+        question, asked = _("以前的版本"), ()
+        sentence = _("{edition}{rules}已停用，由{newer}取代。").format(
+            edition=edition_name(resource), rules=rules, newer=edition_name(edition.replaced_by)
+        )
+    else:
+        is_sure = not edition.is_coming and not any(one.is_held_back for one in edition.later)
+        question = _("现行{rules}").format(rules=rules) if is_sure else rules
+        wording = _("现行{rules}是{edition}，{since}。") if is_sure else _("{rules}{edition}，{since}。")
+        sentence = wording.format(rules=rules, edition=_sized(edition), since=_since(resource))
+    return Answer(
+        item=item.name,
+        name=_LEAD,
+        asked=(question, *asked),
+        sentence=sentence,
+        span=resource.period.title,
+        start=resource.period.start,
+        end=resource.period.end,
+        source=source_of(village_data, resource),
+        url=village_data.resource_url(resource),
+    ).noting(() if edition.replaced_by else _remarks(village_data, edition))
+
+
+def _has_begun(village_data: VillageData, resource: Resource) -> bool:
+    return not resource.is_held_back and village_data.has_come(
+        stated_start(resource) or resource.period.start
+    )
+
+
+def _sized(edition: Edition) -> str:
+    name, count = edition_name(edition.resource), len(edition.articles)
+    return _("{edition}，共{count}条").format(edition=name, count=count) if count else name
+
+
+def _since(resource: Resource) -> str:
+    start = stated_start(resource)
+    return (_("{day}起施行") if start else _("{day}通过")).format(day=day(start or day_of(resource)))
+
+
+def _remarks(village_data: VillageData, edition: Edition) -> Iterator[str]:
+    yield from change_remarks(village_data, edition.resource)
+    for later in edition.later:
+        state = _("待更正") if later.is_held_back else _since(later)
+        yield _("另有{edition}，{state}。").format(edition=edition_name(later), state=state)

@@ -1,0 +1,111 @@
+"""Lays out an edition of rules, with what changed against the edition before."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from generator._internal.messages import _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.documents import head_cell
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.rules.articles import Article, stated_start
+from generator._internal.site.rules.editions import edition_name, edition_note, edition_of
+from generator._internal.site.village_data import VillageData
+
+
+class MarkedArticle(NamedTuple):
+    """An article, the ``mark`` of its change, and the former articles that it ``was``."""
+
+    article: Article
+    mark: str = ""
+    was: tuple[Article, ...] = ()
+    tone: str = "due"
+
+
+class StatuteView(NamedTuple):
+    """The page of an edition. ``gone`` are the articles of the ``former`` one that no article continues."""
+
+    adopted: str
+    note: str
+    newer_url: str
+    former: str
+    articles: tuple[MarkedArticle, ...]
+    gone_title: str
+    gone: tuple[Article, ...]
+
+    @property
+    def changes(self) -> list[tuple[str, list[Article]]]:
+        """Return each mark with its articles."""
+        marks = dict.fromkeys(one.mark for one in self.articles if one.mark)
+        return [(mark, [one.article for one in self.articles if one.mark == mark]) for mark in marks]
+
+
+def statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
+    """Return the view of an edition; None for any other record."""
+    if (edition := edition_of(village_data, resource)) is None:
+        return None
+    former = edition_of(village_data, edition.former) if edition.former else None
+    before, articles = former.articles if former and edition.articles else (), edition.articles
+    # Only the clerk can tell a new article from a rewritten one.
+    named = {number for one in articles for number in _named(one)}
+    is_stated = bool(named) and named <= {one.number for one in before}
+    sources = [_sources(one, before) for one in articles]
+    continued = {one for was in sources for one in was}
+    return StatuteView(
+        adopted=_adopted(resource),
+        note=edition_note(village_data, resource),
+        newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
+        former=edition_name(former.resource) if former else "",
+        articles=tuple(
+            _marked(one, was, is_stated=is_stated) if continued else MarkedArticle(one)
+            for one, was in zip(articles, sources, strict=True)
+        ),
+        gone_title=_("删去的条文") if is_stated else _("改写或删去的条文"),
+        gone=tuple(one for one in before if one not in continued),
+    )
+
+
+def _named(article: Article) -> list[int]:
+    return [int(number) for number in re.findall("[0-9]+", article.former)]
+
+
+def _words(article: Article) -> str:
+    return "".join("".join(article.texts).split())
+
+
+def _sources(article: Article, before: Sequence[Article]) -> tuple[Article, ...]:
+    """Return the former articles that it names, or else the one with its text or its title."""
+    if named := _named(article):
+        return tuple(one for one in before if one.number in named)
+    words = _words(article)
+    same = tuple(one for one in before if _words(one) == words)
+    titled = tuple(one for one in before if one.title and one.title == article.title)
+    return same or (titled if len(titled) == 1 else ())
+
+
+def _marked(article: Article, was: tuple[Article, ...], *, is_stated: bool) -> MarkedArticle:
+    if not was:
+        return (
+            MarkedArticle(article, _("新增"), tone="ok")
+            if is_stated
+            else MarkedArticle(article, _("新增或改写"))
+        )
+    is_same = all(_words(one) == _words(article) for one in was)
+    return MarkedArticle(article) if is_same else MarkedArticle(article, _("有修改"), was)
+
+
+def _adopted(resource: Resource) -> str:
+    """Return on which day the rules were adopted, and by whom if one meeting voted on that day."""
+    adopted = head_cell(resource, "date")
+    bodies = [
+        vote[body]
+        for votes in resource.parts.values()
+        if (body := votes.schema.name_of("body"))
+        for vote in votes.records()
+        if vote[body] and vote.get(votes.schema.name_of("date") or "") == adopted
+    ]
+    if adopted and len(bodies) == 1:
+        return _("{day}{body}通过").format(day=day(adopted), body=translate_term(bodies[0]))
+    return _("{day}通过").format(day=day(adopted)) if adopted and stated_start(resource) else ""
