@@ -14,6 +14,7 @@ from generator._internal.model.flag import Flag, FlaggedRow
 from tests.support.git.repositories import Repo
 
 FILE = "finance/2026-03.csv"
+PAYEES = "finance/2026-03.parties.csv"
 ROW = FlaggedRow("xi", "finance", "2026-03", f"content/dong/xi/{FILE}", 3, "002", "三月", "abc")
 FLAG = Flag("paid-twice", "xi", "pump", date(2026, 3, 5), Decimal(900), "付了两次。", (ROW,))
 
@@ -28,7 +29,7 @@ def log_with(step: str, day: str, digest: str):
         ("abcdefghjk", "public", "finance/2026-04.csv", True, FlagState.CLOSED),
         ("abcdefghjk", "public", FILE, True, FlagState.OPEN),
         ("abcdefghjk", "public", FILE, False, FlagState.OPEN),
-        ("abcdefghjk", "private", FILE, True, FlagState.OPEN),
+        ("abcdefghjk", "private", PAYEES, True, FlagState.OPEN),
         ("vbcdefghjk", "public", "finance/2026-04.csv", True, FlagState.OPEN),
     ],
 )
@@ -37,7 +38,7 @@ def test_an_earlier_release_s_closing_holds_while_the_cited_files_are_unchanged(
 ):
     repo = Repo(tmp_path)
     repo.write(f"public/{FILE}", "账")
-    repo.write(f"private/{FILE}", "对方")
+    repo.write(f"private/{PAYEES}", "对方")
     repo.commit()
     log = log_with("了结", repo.git("log", "--format=%cs"), digest)
 
@@ -50,7 +51,7 @@ def test_an_earlier_release_s_closing_holds_while_the_cited_files_are_unchanged(
 
 
 def test_a_gap_becomes_a_flag_only_when_the_auditor_asks():
-    asked, other = replace(FLAG, is_gap=True), replace(FLAG, subject="road", is_gap=True)
+    asked, other = replace(FLAG, is_gap=True), replace(FLAG, subject="road", amount=Decimal(50), is_gap=True)
 
     flags, gaps = log_with("询问", "2026-04-01", asked.digest).sort_out([asked, other])
 

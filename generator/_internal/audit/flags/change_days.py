@@ -5,15 +5,24 @@ That release's rules cited other rows, so its digests cannot be computed again.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import cached_property
 from pathlib import Path
+from typing import NamedTuple
 
 from generator._internal.git.run_git import git_output
 from generator._internal.model.flag import Flag
 from generator._internal.model.publication_log import CHINA
+from generator._internal.records.find_files import INVOICES
+
+
+class _Days(NamedTuple):
+    added: date
+    changed: date = date.min
+
+
+_UNKNOWN = _Days(date.max, date.max)
 
 
 @dataclass(frozen=True)
@@ -24,44 +33,42 @@ class ChangeDays:
 
     def is_unchanged(self, flag: Flag, since: date) -> bool:
         """Return whether each file that ``flag`` cites, with its payees and invoices, is as it was then."""
-        for row in flag.rows:
-            name = _record_name(Path(row.file))
-            if row.village == flag.village and self._settled.get(name, date.max) > since:
-                return False
-            if self._settled.get(f"_invoices/{row.item}-{row.stem}", date.min) > since:
-                return False
-        return True
+        own = [row for row in flag.rows if row.village == flag.village]
+        cited = [self._files.get(_record_name(Path(row.file)), [_UNKNOWN]) for row in own]
+        # Whatever day a reply bears, it is no older than the first of its records.
+        since = max(since, min(one.added for files in cited for one in files))
+        cited += (self._files.get(f"{INVOICES}/{row.item}-{row.stem}", []) for row in own)
+        # A reply has no time of day, and may have come before a change of the same day.
+        return all(one.added <= since and one.changed < since for files in cited for one in files)
 
     @cached_property
-    def _settled(self) -> dict[str, date]:
-        """Return for each record the first day on which a reply can have seen it as it is."""
-        days: dict[str, date] = {}
+    def _files(self) -> dict[str, list[_Days]]:
+        found: dict[str, list[_Days]] = {}
         for folder in filter(Path.is_dir, self.folders):
-            for path, day in _settled_files(folder):
-                days[_record_name(path)] = max(day, days.get(_record_name(path), day))
-        return days
+            for path, days in _days_of_files(folder).items():
+                found.setdefault(_record_name(path), []).append(days)
+        return found
 
 
 def _record_name(path: Path) -> str:
-    return f"{path.parent.name}/{path.stem}"
+    return f"{path.parent.name}/{path.name.partition('.')[0]}"
 
 
-def _settled_files(folder: Path) -> Iterator[tuple[Path, date]]:
-    """Yield the day on which each file was added, or the day after its last change.
-
-    A reply has no time of day, and may have come before a change of the same day.
-    """
+def _days_of_files(folder: Path) -> dict[Path, _Days]:
+    """Return when each file was added and last changed; of one outside git, only its time is known."""
     listing = ("--relative", "--no-renames", "--name-status")
-    log = git_output(folder, "log", "--first-parent", "--format=%cs", *listing, "--", ".") or ""
+    log = git_output(folder, "log", "--reverse", "--first-parent", "--format=%cs", *listing, "--", ".") or ""
     edited = git_output(folder, "diff", *listing, "HEAD", "--", ".") or ""
-    known = {folder / line.partition("\t")[2]: date.max for line in edited.splitlines()}
-    day = date.max
-    for status, _tab, name in (line.partition("\t") for line in log.splitlines() if line):
-        if name:
-            known.setdefault(folder / name, day + timedelta(status != "A"))
+    known, day = dict[Path, _Days](), date.max
+    for first, _tab, name in (line.partition("\t") for line in log.splitlines() if line):
+        if not name:
+            day = date.fromisoformat(first)
+        elif former := known.get(folder / name):
+            known[folder / name] = former._replace(changed=day)
         else:
-            day = date.fromisoformat(status)
-    yield from known.items()
+            known[folder / name] = _Days(day)
+    known |= {folder / line.partition("\t")[2]: _UNKNOWN for line in edited.splitlines()}
     for path in folder.glob("*/*.*"):
-        if path not in known:
-            yield path, datetime.fromtimestamp(path.lstat().st_mtime, CHINA).date()
+        written = datetime.fromtimestamp(path.lstat().st_mtime, CHINA).date()
+        known.setdefault(path, _Days(written, written))
+    return known

@@ -268,12 +268,13 @@ class FlagLog:
     changes: ChangeDays = field(default_factory=ChangeDays)
 
     def sort_out(self, found: Sequence[Flag]) -> tuple[list[Flag], list[Flag]]:
-        """Return a village's flags, with the gaps that an auditor took up, and its other gaps."""
+        """Return a village's flags, with the gaps that an auditor took up, and its gaps on other money."""
         flags, gaps = list[Flag](), list[Flag]()
         for one in self.named(found):
             is_gap = one.is_gap and self.status(one).state in (FlagState.OPEN, FlagState.UNKNOWN)
             (gaps if is_gap else flags).append(one)
-        return flags, gaps
+        asked = {(row.file, row.line, flag.amount) for flag in flags for row in flag.rows}
+        return flags, [gap for gap in gaps if (gap.rows[0].file, gap.rows[0].line, gap.amount) not in asked]
 
     def _digests(self, flag: Flag) -> list[str]:
         """Return the digests that stand for ``flag`` as it is now."""
