@@ -20,6 +20,7 @@ fields:
   - {name: 上届任期止, type: date, example: "2026-04-20", role: term_before}
   - {name: 延期批准, type: string, role: extended, constraints: {maxLength: 60}}
   - {name: 事由, type: string, example: 一名委员辞职, role: reason, constraints: {maxLength: 200}}
+  - {name: 离任人, type: string, example: 乙某某, role: member, optional: true, description: 补选接替的是谁；几个人用顿号隔开, constraints: {maxLength: 60}}
   - {name: 主持, type: string, example: 村民选举委员会}
   - {name: 说明, type: string, role: text, constraints: {maxLength: 2000}}
 parts:
@@ -43,6 +44,7 @@ parts:
       - {name: 收回选票, type: integer, unit: 张, example: "700", role: returned, aliases: [收回], constraints: {minimum: "0"}}
       - {name: 有效票, type: integer, unit: 张, example: "688", role: valid, aliases: [有效选票], constraints: {minimum: "0"}}
       - {name: 废票, type: integer, unit: 张, example: "12", role: invalid, aliases: [无效票, 无效选票, 作废票], constraints: {minimum: "0"}}
+      - {name: 弃权票, type: integer, unit: 张, example: "0", role: abstained, optional: true, aliases: [弃权, 弃权选票], constraints: {minimum: "0"}}
     primaryKey: [轮次]
     short:
       ask: [登记选民, 参加投票]
@@ -164,47 +166,6 @@ disclosure:
       asked: [几年选一次？, 多久换届一次]
       articles: {village: [VC18-11-term, VC25-14-term], community: [RC25-14-term]}
   answers:
-    term:
-      question: 这一届任期到哪天？
-      asked: [下次选举是哪天, 什么时候换届, 这一届干到什么时候, 任期几年, 什么时候再选村主任]
-      where: {类型: [换届, 补选]}
-      say: "任期到 {任期止}。"
-      also:
-        - {say: 下次选举另行公告。}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
-    day:
-      question: 最近一次投票是哪天？
-      asked: [上次选举是哪天, 什么时候选的, 选举哪天投的票]
-      say: "{名称}的投票日是 {选举日}。"
-      also:
-        - {part: 投票, rows: several, say: "那是第一轮；最后一轮（{轮次:latest}）在 {投票日:latest}。"}
-        - {part: 罢免, rows: each, say: "{职务}：同意 {同意}，反对 {反对}，{结果}。"}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
-    elected:
-      question: 谁当选了，得了多少票？
-      asked: [谁当选了, 选举结果, 谁选上了, 得了多少票]
-      part: 候选人
-      counts: 人
-      where: {结果: [当选]}
-      say: "当选的有 {count}。"
-      also:
-        - {part: 投票, where: {轮次: [首次投票]}, say: "{轮次}在 {投票日}。"}
-        - {part: 候选人, where: {轮次: [首次投票], 结果: [当选]}, say: "{轮次}当选的是{姓名:list}。"}
-        - {part: 投票, where: {轮次: [另行选举]}, say: "{轮次}在 {投票日}。"}
-        - {part: 候选人, where: {轮次: [另行选举], 结果: [当选]}, say: "{轮次}当选的是{姓名:list}。"}
-        - {part: 投票, where: {轮次: [再次投票]}, say: "{轮次}在 {投票日}。"}
-        - {part: 候选人, where: {轮次: [再次投票], 结果: [当选]}, say: "{轮次}当选的是{姓名:list}。"}
-      lines: {title: 这一次当选的人, part: 候选人, where: {结果: [当选]}, by: 姓名, figure: 得票, note: "{职务:list}", qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
-    head:
-      # 括号里的话使它排在干部名册的回答后面。
-      question: 谁是主任（据选举结果）？
-      asked: [主任是谁（据选举结果）, 主任叫什么名字（据选举结果）]
-      part: 候选人
-      where: {结果: [当选], 职务: [主任, 村主任, 村委会主任, 村民委员会主任, 居委会主任, 居民委员会主任]}
-      say: "当选主任的是{姓名}。"
-      also:
-        - {say: "任期到 {任期止}。"}
-      lines: {title: 这一次当选的人, by: 姓名, figure: 得票, qualifiers: [{where: {轮次: [另行选举, 再次投票]}, say: "{轮次}"}]}
     turnout:
       question: 选举有多少人投票？
       asked: [多少人参加投票, 有多少选民, 上次委托投票的有多少人, 多少人投票]

@@ -316,7 +316,7 @@ def test_a_village_without_a_roster_names_its_head_from_the_election(village: Pa
         page.goto(address + "shiqiao/search/")
         ask(page, "村主任是谁")
 
-        assert "换届的记录，当选主任的是" in page.locator("[data-sentence]").inner_text()
+        assert "壬氏长桥当选主任" in page.locator("[data-sentence]").inner_text()
 
 
 def test_the_allowance_for_the_old_is_told_for_every_age_from_the_countys_table(village: Page, address: str):

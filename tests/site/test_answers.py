@@ -223,7 +223,7 @@ def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites)
         ("debts/2026Q3/", "一共欠别人 137,800 元"),
         ("debts/", "一共欠别人 137,800 元"),
         ("topics/finance/", "账上结余"),
-        ("election/2026-04-18/", "任期到 2031 年 4 月 17 日"),
+        ("election/2026-04-18/", "主任甲氏青松"),
         ("contracts/2026/", "六组山坪塘的承包方是村干部近亲属"),
         ("contracts/no-2025-06/", "承包方是六组养殖户。承包方是村干部近亲属。一年 3,800 元"),
     ],

@@ -265,7 +265,7 @@ def test_everyday_questions_are_answered_as_a_villager_means_them(books):
         ("welfare_list", "dibao"): "低保有 5 户",
         ("land_compensation", "total"): "征地收到补偿 354,160 元",
         ("distribution", "dividend"): "每份分 50 元",
-        ("election", "term"): "任期到 2031 年 4 月 17 日",
+        ("election", "head"): "甲氏青松当选主任",
         ("contracts", "contract/2025-06"): "承包方是六组养殖户。承包方是村干部近亲属。一年 3,800 元",
     }.items():
         assert words in said[key].with_details

@@ -46,8 +46,7 @@ def test_search_does_not_name_a_head_who_was_recalled(county: SmallCounty, yes: 
     said = [answer for answer in village_answers(county.book()) if answer.item == "election"]
 
     assert ("甲春" in repr(said)) == (outcome == "罢免未通过")
-    term = next(one for one in said if one.name.startswith("term"))
-    assert ("2026年9月11日 罢免" in term.in_short) == (outcome == "罢免通过")
+    assert ("主任空缺1人" in said[0].in_short) == (outcome == "罢免通过")
 
 
 def test_a_number_that_starts_again_is_another_project(county: SmallCounty):

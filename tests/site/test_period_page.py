@@ -179,66 +179,28 @@ def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
 
 
 @pytest.mark.parametrize(
-    "said",
+    ("url", "said"),
     [
-        "主任（应选 1 人）当选：甲氏青松（421 票）",
-        "副主任（应选 1 人）当选：丙氏秋兰（398 票）",
-        "委员（应选 2 人）当选：戊氏冬梅（436 票）",
-        "委员（应选 1 人）当选：己氏秧田（342 票）",
+        ("qingshi/2026-04-18", "2026年换届，4人当选：主任甲氏青松，副主任丙氏秋兰，委员戊氏冬梅、己氏秧田。"),
+        (
+            "qingshi/2026-04-18",
+            "委员应选2人4月18日首次投票至少要352票戊氏冬梅当选436票己氏秧田进入另行选举338票",
+        ),
+        ("qingshi/2026-04-18", "5月9日另行选举至少要217票己氏秧田当选342票庚氏竹林未当选281票"),
+        ("qingshi/2026-04-18", "参加投票702人655人其中委托35人28人参选率86.45%80.67%"),
+        ("hexin/2026-05-30", "居民代表38人参加投票33人"),
+        ("hexin/2026-05-30", "投票人数要超过三分之二，已经达到。"),
+        ("hexin/2026-05-30", "任期到2027年6月30日"),
+        ("shiqiao/2026-09-05", "看换届结果"),
+        ("zhuyuan/2026-07-11", "2026年7月11日投票，罢免委员未通过。"),
+        ("zhuyuan/2026-07-11", "罢免委员午氏山月本人继续任职至少要156票"),
+        ("zhuyuan/2026-07-11", "96人，有权联名的402人；法律要求五分之一以上，已经达到。"),
     ],
 )
-def test_an_election_says_first_who_won_each_post_in_each_round(sites, said: str):
-    assert said in page(sites, "qingshi", "election/2026-04-18/").texts("p")
+def test_an_election_says_who_won_what_it_took_and_who_voted(sites, url: str, said: str):
+    village, period = url.split("/")
 
-
-def test_an_election_shows_votes_from_most_to_fewest(sites):
-    found = page(sites, "qingshi", "election/2026-04-18/")
-    votes = [text for text in found.texts("section") if text.startswith("戊氏冬梅")]
-
-    assert votes == [
-        "戊氏冬梅（当选）436 己氏秧田（进入另行选举）338 庚氏竹林（进入另行选举）321 辛氏小溪（未当选）210"
-    ]
-
-
-@pytest.mark.parametrize(
-    ("village", "period", "said"),
-    [
-        (
-            "qingshi",
-            "2026-04-18",
-            "由全体选民投票：登记选民 812 人，参加投票 702 人，占 86.45%；法律要求过半数，已经达到。"
-            "其中委托投票 35 人。收回选票 700 张，有效票 688 张，废票 12 张。",
-        ),
-        ("qingshi", "2026-04-18", "当选至少要 352 票（参加投票 702 人，要过半数）。"),
-        ("qingshi", "2026-04-18", "还缺委员 1 人，下一步：2026 年 5 月 9 日另行选举。"),
-        ("qingshi", "2026-04-18", "当选至少要 217 票（收回选票 651 张，要三分之一以上）。"),
-        ("qingshi", "2026-04-18", "应选的都选出来了。"),
-        (
-            "hexin",
-            "2026-05-30",
-            "由居民代表投票：居民代表 38 人，参加投票 33 人，占 86.84%；法律要求超过三分之二，已经达到。"
-            "收回选票 33 张，有效票 32 张，废票 1 张。",
-        ),
-        ("hexin", "2026-05-30", "补选的人任职到本届届满，2027 年 6 月 30 日为止。"),
-        (
-            "shiqiao",
-            "2026-09-05",
-            "补选的原因：委员丑氏河湾迁居外地，提出辞职，村民代表会议 8 月 15 日接受，缺委员一人。",
-        ),
-        ("zhuyuan", "2026-07-11", "罢免委员午氏山月：罢免未通过"),
-        (
-            "zhuyuan",
-            "2026-07-11",
-            "2026 年 6 月 16 日选民联名：96 人，有权联名的 402 人；法律要求五分之一以上，已经达到。",
-        ),
-        ("zhuyuan", "2026-07-11", "同意罢免 142 票，反对 150 票，弃权 14 票，废票 4 张；通过至少要 156 票。"),
-        ("zhuyuan", "2026-07-11", "本人继续任职。"),
-    ],
-)
-def test_an_election_says_who_voted_what_it_took_and_what_comes_next(
-    sites, village: str, period: str, said: str
-):
-    assert said in page(sites, village, f"election/{period}/").texts("p")
+    assert said in "".join(page(sites, village, f"election/{period}/").texts("section")).replace(" ", "")
 
 
 def test_an_election_leaves_out_columns_that_nobody_counted(sites):

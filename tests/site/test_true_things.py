@@ -21,12 +21,9 @@ def test_each_body_has_its_own_members_and_each_round_its_own_winners(books):
     members, lead = said["roster", "shared_post/委员"], item_answers(books["qingshi"], "election")[0]
 
     assert "党组织的委员是戊氏冬梅。村民委员会的委员是戊氏冬梅、己氏秧田。" in members.with_details
-    assert "最后一轮（另行选举）在 2026 年 5 月 9 日" in said["election", "day"].with_details
-    assert (
-        "另行选举在 2026 年 5 月 9 日。另行选举当选的是己氏秧田。" in said["election", "elected"].with_details
-    )
-    assert [line.label for line in lead.lines] == ["戊氏冬梅", "甲氏青松", "丙氏秋兰", "己氏秧田（另行选举）"]
-    assert lead.may_name_persons and "氏" not in lead.in_short
+    assert "2026年5月9日另行选举" in said["election", "day"].sentence.replace(" ", "")
+    assert "委员己氏秧田得342票（另行选举）。" in said["election", "votes"].details
+    assert "委员戊氏冬梅、己氏秧田" in lead.sentence
 
 
 def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):

@@ -63,10 +63,7 @@ def test_two_recalls_each_have_their_outcome(county: SmallCounty):
 
     said = answers(county, "election")["day"].with_details
 
-    assert (
-        "主任：同意 100 票，反对 600 票，罢免未通过" in said
-        and "委员：同意 600 票，反对 100 票，罢免通过" in said
-    )
+    assert "罢免主任未通过，罢免委员通过" in said
 
 
 def test_a_second_round_s_turnout_and_a_rejected_bid_are_told(county: SmallCounty):

@@ -146,6 +146,7 @@ def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> I
         ("returned", "issued"),
         ("returned", "voted"),
         ("proxies", "voted"),
+        ("abstained", "voted"),
         ("holders", "proxies"),
         ("most_held", "proxies"),
     )
@@ -163,10 +164,12 @@ def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> I
         if stated := [role for role in ("valid", "invalid") if row[role] is not None]:
             name, total = " ＋ ".join(names[role] for role in stated), sum(row[role] for role in stated)
             yield from _excess(place_of(stated[0]), row, name, total, ceiling_of(rounds, row, "returned"))
-    elif row["valid"] + row["invalid"] != row["returned"]:
-        place = place_of("valid")
+    # Blank ballots are counted apart in some places, and among the valid or the spoilt ones in others.
+    elif row["returned"] - row["valid"] - row["invalid"] not in (0, row.get("abstained")):
         counts = {key: row[key] for key in ("round", "valid", "invalid", "returned")}
-        yield Finding.of("ballots-split", place, **counts)
+        if row.get("abstained"):
+            counts["invalid"] = f"{row['invalid']} ＋ {names['abstained']} {row['abstained']}"
+        yield Finding.of("ballots-split", place_of("valid"), **counts)
 
 
 def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:

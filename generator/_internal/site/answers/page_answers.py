@@ -19,5 +19,8 @@ def card_of(answer: Answer | None, *above: str) -> Answer | None:
 
 
 def description_of(village_data: VillageData, answer: Answer | None, default: str) -> str:
-    """Return the description of a lasting page, which search and feeds keep: nothing of a list of persons."""
-    return default if answer is None or village_data.latest_item(answer.item).is_private else answer.in_short
+    """Return the description of a lasting page, which search and feeds keep: it names no person."""
+    if answer is None:
+        return default
+    item = village_data.latest_item(answer.item)
+    return default if item.is_private or item.layout == "election" else answer.in_short

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from generator._internal.messages import _, ngettext
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource, postings_of
+from generator._internal.site.answers.remarks.later_votes import vote_kind
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
 
@@ -124,7 +125,9 @@ def source_of(village_data: VillageData, resource: Resource) -> str:
     """Return the title of a table, with the day on which it was last posted."""
     obligation = village_data.obligations.get(resource.path)
     postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
-    title = _("{period} {what}").format(period=resource.period.title, what=resource.subject)
+    title = _("{period} {what}").format(
+        period=resource.period.title, what=vote_kind(resource) or resource.subject
+    )
     if not postings:
         return title
     return _("{title}，{day}公开").format(title=title, day=day(postings[-1].posted_from))

@@ -38,10 +38,11 @@ from generator._internal.site.answers.plain_answers import (
 )
 from generator._internal.site.answers.post_names import names_of, tells_of_pay
 from generator._internal.site.answers.remarks.in_force import not_yet_remark
-from generator._internal.site.answers.remarks.later_votes import is_overtaken
 from generator._internal.site.answers.running_figures import is_running, rule_named
 from generator._internal.site.answers.time_spans import begun, events_of, files_of, is_part, series_of
 from generator._internal.site.answers.year_answers import answers_of_year, parts_of_year
+from generator._internal.site.elections.election_answers import ASKED, ELECTED, current_answers, team_answer
+from generator._internal.site.elections.office_holders import vote_of, winners_of
 from generator._internal.site.guides.guide_answers import guide_answers
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
@@ -156,6 +157,8 @@ def _leads(village_data: VillageData, resource: Resource) -> Iterator[Answer]:
         yield closed_answer(village_data, resource, totals)
     elif _is_ledger(village_data, resource):
         yield month_answer(village_data, [resource])
+    elif vote := village_data.once(vote_of, resource):
+        yield team_answer(village_data, winners_of(vote))
     elif resource.path in village_data.tables:
         for rule in resource.item.answers:
             if rule.sentences and not rule.each:
@@ -171,8 +174,9 @@ def _of_resource(village_data: VillageData, resource: Resource) -> Iterator[Answ
     if _is_ledger(village_data, resource):
         yield from largest_answers(village_data, [resource])
         yield balance_answer(village_data, [resource])
+    computed = ASKED if village_data.once(vote_of, resource) else ()
     for rule in resource.item.answers if resource.path in village_data.tables else ():
-        if rule.sentences and (lead is None or rule.name != lead.name):
+        if rule.sentences and rule.name not in computed and (lead is None or rule.name != lead.name):
             yield from DeclaredAnswer(village_data, resource, rule).answers()
 
 
@@ -222,6 +226,10 @@ def _current(village_data: VillageData, item_name: str) -> list[Resource]:
 
 def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
     current = _current(village_data, item_name)
+    if voted := list(current_answers(village_data, item_name)):
+        yield from voted
+        yield from (one for one in _of_each(village_data, current) if one.name.partition("@")[0] != ELECTED)
+        return
     nil = [
         obligation
         for obligation in village_data.checked_village.obligations
@@ -265,25 +273,11 @@ def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Ans
     if events is not None:
         yield _with_later(village_data, current[0], events)
     for position, resource in enumerate(current):
-        for answer in _still_true(village_data, resource)[events is not None :]:
+        for answer in resource_answers(village_data, resource)[events is not None :]:
             if not (answer.name == "balance" and _is_ledger(village_data, resource)):
                 yield _with_later(
                     village_data, resource, _dated(answer, resource.stem) if position else answer
                 )
-
-
-def _still_true(village_data: VillageData, resource: Resource) -> tuple[Answer, ...]:
-    """Return a record's answers; a vote that a later one may have overtaken names nobody."""
-    answers = resource_answers(village_data, resource)
-    doubtful = {rule.name for rule in resource.item.answers if is_overtaken(village_data, resource, rule)}
-    about_persons = {
-        rule.name for rule in resource.item.answers if rule.sentences and rule.sentences[0].rows.part
-    }
-    return tuple(
-        one._replace(lines=(), lines_title="") if one.name in doubtful else one
-        for one in answers
-        if one.name not in doubtful & about_persons
-    )
 
 
 def _events(village_data: VillageData, newest: Resource) -> Answer | None:
@@ -400,7 +394,7 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
         for answer in resource_answers(village_data, one)
     }
     for resource in reversed(village_data.items.get(item_name, ())[-_EVENTS:]):
-        for answer in _still_true(village_data, resource) if resource.path not in paths else ():
+        for answer in resource_answers(village_data, resource) if resource.path not in paths else ():
             if answer.name in (ROWS, CLOSED):
                 continue
             length = length_of(village_data, resource) if lists_recipients(resource) else 0

@@ -13,6 +13,7 @@ from generator._internal.model.site import File, NavEntry, Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.answers.documents import lapse_of, title_notes
 from generator._internal.site.answers.named_persons import lists_persons
+from generator._internal.site.answers.remarks.later_votes import vote_kind
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
@@ -333,5 +334,7 @@ def _note(village_data: VillageData, resource: Resource) -> str:
         return _("待更正")
     if resource_title(resource) != resource.title:
         doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))
-        return " · ".join((resource.period.title, *doubts, translate_term(resource.item.title)))
+        return " · ".join(
+            (resource.period.title, *doubts, vote_kind(resource) or translate_term(resource.item.title))
+        )
     return translate_term(village_data.config.settings.categories[resource.item.category])

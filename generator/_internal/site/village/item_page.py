@@ -18,6 +18,7 @@ from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of, description_of
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import item_lead
+from generator._internal.site.elections.election_view import TeamCard, current_card
 from generator._internal.site.entitlement.calculator import CalculatorView, item_calculator
 from generator._internal.site.entitlement.entitlement_page import entitlement_entry
 from generator._internal.site.guides.guide_links import guide_links
@@ -78,6 +79,7 @@ class ItemView:
     calculator: CalculatorView | None = None
     guides: tuple[GuideView, ...] = ()
     answer: Answer | None = None
+    team: TeamCard | None = None
 
 
 def item_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
@@ -119,7 +121,7 @@ def category_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Pa
             asked=asked,
         )
         description = _("{village}{title}公开").format(village=village_data.village.name, title=title)
-        yield Page(url, title, lead.in_short if lead else description, content, section=url)
+        yield Page(url, title, description_of(village_data, lead, description), content, section=url)
 
 
 def _asked(village_data: VillageData, category: str) -> Iterator[ListLink]:
@@ -155,6 +157,7 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
         answer=card_of(item_lead(village_data, item.name), translate_term(item.question)),
         things=item_things(village_data, item.name),
         history=history,
+        team=current_card(village_data, item.name),
         calculator=item_calculator(village_data, item),
         guides=item_guides(village_data, item.name),
     )

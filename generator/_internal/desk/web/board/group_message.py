@@ -62,9 +62,6 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     sentences, source = view.sentences[:1], answer.source if answer else ""
     sentences += answer.details if answer else ()
     remarks = list(filter(None, (view.remark, *(answer.remarks if answer else ()))))
-    if answer is not None and view.rounds:
-        sentences = (answer.in_short, *(text for one in view.rounds if one.charts for text in one.says))
-        remarks = list(filter(None, [view.remark]))
     if answer is not None and text.rstrip("。") in answer.with_details:
         text = ""
     balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""

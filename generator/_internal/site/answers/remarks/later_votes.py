@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
+from generator._internal.checks.elections.ballots import head_of
 from generator._internal.messages import _, translate_term
-from generator._internal.model.answer_rule import AnswerRule
 from generator._internal.model.resource import Resource
 from generator._internal.site.village_data import VillageData
 
@@ -17,36 +17,22 @@ def later_votes(village_data: VillageData, resource: Resource) -> Iterator[str]:
     """Yield a remark on the newest vote since an election or a roster."""
     item = resource.item
     name = item.name if item.layout == _ELECTION else _ELECTION if item.name == _ROSTER else ""
-    votes = village_data.items.get(name, ())
+    votes = (one for one in village_data.items.get(name, ()) if village_data.has_come(one.period.start))
     if later := [one for one in votes if one.period.start > resource.period.end and _changes(one)]:
-        yield _("在这以后还有 {records}的记录，任职的人可能已经变了。").format(records=record_name(later[-1]))
+        yield _("此后的变动请看「{records}」。").format(records=record_name(later[-1]))
+
+
+def vote_kind(resource: Resource) -> str:
+    """Return which kind of vote a record is, since a by-election is not the election; "" for any other."""
+    is_vote = resource.item.layout == _ELECTION and not resource.is_held_back
+    kind = head_of(resource).get("kind") if is_vote else None
+    return translate_term(kind) if kind else ""
 
 
 def record_name(resource: Resource) -> str:
-    """Return the period of a record; of a vote, with its kind, since a by-election is not the election."""
-    name = resource.table.schema.name_of("kind") if resource.item.layout == _ELECTION else None
-    kind = (
-        next(iter(resource.table.values.get(name, ())), None) if name and not resource.is_held_back else None
-    )
-    if not kind:
-        return resource.period.title
-    return _("{period} {what}").format(period=resource.period.title, what=translate_term(kind))
-
-
-def is_overtaken(village_data: VillageData, resource: Resource, rule: AnswerRule) -> bool:
-    """Return whether a later vote may have changed who holds the posts of those whom ``rule`` lists."""
-    if resource.item.layout != _ELECTION or rule.lines is None:
-        return False
-    rows = rule.lines.rows
-    column = resource.item.parts[rows.part].name_of("post") if rows.part else None
-    posts = rows.where.get(column or "", ())
-    later = (one for one in village_data.items[resource.item.name] if one.period > resource.period)
-    return any(_changes(one) and (not posts or _may_concern(one, posts)) for one in later)
-
-
-def _may_concern(vote: Resource, posts: Sequence[str]) -> bool:
-    own = _cells(vote, "post")
-    return vote.is_held_back or not own or any(post in str(cell) for cell in own for post in posts)
+    """Return the period of a record; of a vote, with its kind."""
+    period, kind = resource.period.title, vote_kind(resource)
+    return _("{period} {what}").format(period=period, what=kind) if kind else period
 
 
 def _cells(vote: Resource, role: str) -> set[object]:

@@ -1,4 +1,4 @@
-"""Explains an election: who won with how many votes, how many were needed, and what comes next."""
+"""An election in sentences, for counties' own templates; the publication log digests their figures."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from generator._internal.checks.elections.quorum import (
 )
 from generator._internal.checks.elections.recalls import Recall
 from generator._internal.config.catalogue.statutes import Article, Statutes
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.parts.number_text import day
@@ -29,7 +29,7 @@ from generator._internal.site.parts.number_text import day
 Row = Mapping[str, Any]
 
 # By the value of 选举方式: the opening phrase of a round, and the name for its voters.
-_VOTERS = {
+VOTERS = {
     EVERYBODY: (N_("由全体选民投票"), N_("登记选民")),
     HOUSEHOLDS: (N_("由每户派代表投票"), N_("户代表")),
     RESIDENTS_REPRESENTATIVES: (N_("由居民代表投票"), N_("居民代表")),
@@ -116,12 +116,12 @@ def _races(
 def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bool) -> str:
     """Return who could vote, how many did, and whether that is enough where the law says how many."""
     word = head_of(resource).get("mode") or EVERYBODY
-    how, who = map(_, _VOTERS.get(word, _VOTERS[EVERYBODY]))
+    how, who = map(_, VOTERS.get(word, VOTERS[EVERYBODY]))
     if None in (count["registered"], count["voted"]):
         return _stated(count, {"registered": _("登记选民 {count} 人"), "voted": _("参加投票 {count} 人")})
     text = _("{how}：{who} {registered} 人，参加投票 {voted} 人").format(how=how, who=who, **count)
     if count["registered"]:
-        text += _("，占 {percent}%").format(percent=_percent(count["voted"], count["registered"]))
+        text += _("，占 {percent}%").format(percent=percent(count["voted"], count["registered"]))
     mode = mode_of(resource.village.kind, word)
     if is_first and mode is not None:
         for article in statutes.in_force(mode.turnout, count["date"]):
@@ -155,7 +155,7 @@ def _seats_in_all(resource: Resource, results: Sequence[Row], elected: str) -> I
         yield _("一共应选 {seats} 人，当选 {winners} 人。").format(seats=seats, winners=winners)
 
 
-def _percent(number: int, total: int) -> str:
+def percent(number: int, total: int) -> str:
     """Return a percentage with two decimals, rounded half up."""
     hundredths = (20_000 * number + total) // (2 * total)
     return f"{hundredths // 100}.{hundredths % 100:02}"
@@ -180,10 +180,10 @@ def _votes_needed(resource: Resource, statutes: Statutes, count: Row, *, is_firs
     if not is_first:
         text = _("当选至少要 {least} 票（收回选票 {whole} 张，要{share}）。")
     for article in statutes.in_force(keys, count["date"]):
-        yield text.format(least=_votes_required(article, total), whole=total, share=share_words(article))
+        yield text.format(least=votes_required(article, total), whole=total, share=share_words(article))
 
 
-def _votes_required(article: Article, total: int) -> int:
+def votes_required(article: Article, total: int) -> int:
     """Return the smallest number that is the share of ``total`` that ``article`` requires."""
     numerator, denominator = map(int, article.share.split("/"))
     least = numerator * total // denominator
@@ -203,18 +203,25 @@ def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
         yield _("还缺{posts}，下一步：另行选举或者补选。").format(posts=posts)
 
 
+def petition_of(resource: Resource, statutes: Statutes, row: Row) -> str:
+    """Return how many asked for a recall, and whether they were enough."""
+    check = resource.item.check(Recall)
+    keys = check.articles_on(resource.village.kind, row["by"])["signed"] if check else ()
+    text = _("{when}{by}：{signers} 人，有权联名的 {eligible} 人").format(
+        when=day(row["asked"]), by=translate_term(row["by"]), signers=row["signers"], eligible=row["eligible"]
+    )
+    for article in statutes.in_force(keys, row["asked"]):
+        text += _share_verdict(article, row["signers"], row["eligible"])
+    return text
+
+
 def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
     check = resource.item.check(Recall)
     if check is None:
         return
     for row, _line in by_role(resource.parts[check.part]):
         articles = check.articles_on(resource.village.kind, row["by"])
-        petition = _("{when}{by}：{signers} 人，有权联名的 {eligible} 人").format(
-            **{"when": day(row["asked"]), "by": row["by"]},
-            **{"signers": row["signers"], "eligible": row["eligible"]},
-        )
-        for article in statutes.in_force(articles["signed"], row["asked"]):
-            petition += _share_verdict(article, row["signers"], row["eligible"])
+        petition = petition_of(resource, statutes, row)
         vote = _("{when}投票：登记选民 {registered} 人，参加投票 {voted} 人").format(
             when=day(row["date"]), registered=row["registered"], voted=row["voted"]
         )
@@ -222,7 +229,7 @@ def _recalls(resource: Resource, statutes: Statutes) -> Iterator[ElectionRound]:
             vote += _share_verdict(article, row["voted"], row["registered"])
         votes = _("同意罢免 {yes} 票，反对 {no} 票，弃权 {abstained} 票，废票 {invalid} 张").format(**row)
         for article in statutes.in_force(articles["passed"], row["date"]):
-            votes += _("；通过至少要 {least} 票").format(least=_votes_required(article, row["voted"]))
+            votes += _("；通过至少要 {least} 票").format(least=votes_required(article, row["voted"]))
         has_passed = row["outcome"] == check.passed
         after = _("职务终止，空出的位置可以补选") if has_passed else _("本人继续任职")
         result = _("罢免{post}{candidate}：{outcome}").format(**row)

@@ -27,9 +27,11 @@ from generator._internal.site.answers.documents import (
     later_documents,
 )
 from generator._internal.site.answers.page_answers import card_of
+from generator._internal.site.answers.remarks.later_votes import vote_kind
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import page_lead
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
+from generator._internal.site.elections.election_view import ElectionView, election_view
 from generator._internal.site.entitlement.calculator import CalculatorView, period_calculator
 from generator._internal.site.guides.guide_views import GuideView, item_guides
 from generator._internal.site.ledger_summary import LedgerSummary
@@ -174,6 +176,7 @@ class PeriodView:
     later_notices: tuple[ListLink, ...] = ()
     later_meetings: tuple[ListLink, ...] = ()
     unchecked: str = ""
+    election: ElectionView | None = None
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -201,7 +204,8 @@ def period_page(
     title = view.title
     description = view.sentences[0] if view.sentences else f"{village_data.village.name} {title}"
     if (answer := page_lead(village_data, resource)) is not None:
-        description = answer.in_short
+        # Feeds keep a description, so it names nobody.
+        description = view.election.team.heading if view.election else answer.in_short
     is_passing = resource.item.is_private and resource.path in village_data.tables
     return Page(url, title, description, content, village_data.item_url(resource.item.name), is_passing)
 
@@ -244,6 +248,7 @@ def period_view(
         facts=_header_fields(resource) if has_public_table and resource.item.is_document else (),
         texts=_texts(resource) if has_public_table else (),
         rounds=rounds_of(resource, village_data.config.law) if has_public_table else (),
+        election=election_view(village_data, resource),
         blocks=tuple(_blocks(resource)) if has_public_table else (),
         table=table_html(village_data, resource, table, keys) if table is not None and is_rows else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,
@@ -327,10 +332,8 @@ def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
 
 
 def _lead(village_data: VillageData, resource: Resource) -> Answer | None:
-    """Return the opening answer; an election's own page names the winners right below it."""
+    """Return the opening answer."""
     answer = page_lead(village_data, resource)
-    if answer is not None and resource.item.layout == "election":
-        return answer._replace(lines=(), lines_title="")
     if answer is not None and _remark(village_data, resource):
         # The item's question asks what holds now.
         return answer._replace(asked=(_("以前的版本"),))
@@ -365,7 +368,7 @@ def _link_to(village_data: VillageData, resource: Resource | None) -> ListLink |
 
 def _subtitle(resource: Resource, summary: LedgerSummary | None, *, is_named: bool) -> str:
     if is_named:
-        return f"{resource.period.title} · {translate_term(resource.item.title)}"
+        return f"{resource.period.title} · {vote_kind(resource) or translate_term(resource.item.title)}"
     if summary is not None and summary.income_count + summary.expense_count:
         return _("{income} {incomes} 笔，{expense} {expenses} 笔 · 单位：{unit}").format(
             income=translate_term(summary.income),

@@ -1,0 +1,1 @@
+"""Elections, by-elections and recalls, as their pages and answers tell them."""

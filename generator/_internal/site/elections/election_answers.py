@@ -1,0 +1,203 @@
+"""What the votes say in one sentence: on the home page, as a page's lead, and in search."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.checks.elections.quorum import BY_ELECTION
+from generator._internal.messages import _, translate_term
+from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.remarks.caveats import remarks_on
+from generator._internal.site.answers.remarks.later_votes import later_votes
+from generator._internal.site.answers.time_spans import source_of
+from generator._internal.site.elections.office_holders import (
+    HEAD,
+    Team,
+    Vote,
+    team_after,
+    votes_of,
+    winners_of,
+)
+from generator._internal.site.parts.number_text import day, qualified
+from generator._internal.site.village_data import VillageData
+
+ELECTED = "elected"
+# Everyday wordings by answer. Older schemas declare answers of these names, which know of one record only.
+ASKED = {
+    ELECTED: ("谁当选了", "选举结果", "谁选上了", "换届结果", "新班子都有谁", "选出来的是哪几个"),
+    "votes": ("得了多少票", "主任得了多少票", "各人得了几票", "谁的票最多"),
+    # The brackets rank these behind the roster's answer.
+    "head": ("主任是谁（据选举结果）", "主任叫什么名字（据选举结果）", "谁当选主任"),
+    "term": ("下次选举是哪天", "什么时候换届", "这一届干到什么时候", "任期几年", "什么时候再选村主任"),
+    "day": ("上次选举是哪天", "什么时候选的", "选举哪天投的票"),
+    "by_election": ("补选结果", "补选选上了谁"),
+    "recall": ("罢免结果", "罢免成了没有", "有人被罢免吗"),
+}
+_LONGEST_LEAD = 60
+
+
+def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
+    """Return the home page's fact on elections, its second line and its address; None if none is public."""
+    team = current_team(village_data, "election")
+    if team is None:
+        return None
+    answer, fact = team_answer(village_data, team), outcome_of(team.votes[-1])
+    if HEAD in team.offices or (len(team.holders) == 1 and len(team.votes) == 1):
+        first = team.holders[0]
+        fact = _("{name}当选{post}").format(name=first["candidate"], post=translate_term(first["post"]))
+    line = _term(village_data, team) if HEAD in team.offices else ""
+    if village_data.items["election"][-1].is_held_back:
+        line = _("后来的选举记录待更正")
+    return fact, line or _dated_kind(team.votes[-1]), answer.url
+
+
+def current_team(village_data: VillageData, item_name: str) -> Team | None:
+    """Return who is in office; without a general election on record, the winners of the last vote."""
+    votes = village_data.once(votes_of, item_name)
+    if not votes:
+        return None
+    team = team_after(votes)
+    return team if team.votes[0].is_renewal else winners_of(votes[-1])
+
+
+def outcome_of(vote: Vote) -> str:
+    """Return how a vote ended, without names: search and group chats would keep that of a recall."""
+    said = [
+        (_("罢免{post}通过") if row["has_won"] else _("罢免{post}未通过")).format(
+            post=translate_term(row["post"])
+        )
+        for row in vote.recalls
+    ]
+    if vote.candidates:
+        count = len(winners_of(vote).holders)
+        said.append(_("{count}人当选").format(count=count) if count else _("没有人当选"))
+    return _("，").join(said) or _("结果还没有公开")
+
+
+def occasion_of(team: Team) -> str:
+    """Return the words that date a team."""
+    last = team.votes[-1]
+    if len(team.votes) > 1 and team.holders:
+        return _("本届先后当选") if team.is_overfull else _("截至{day}在任").format(day=day(last.day))
+    return _("，").join((_dated_kind(last), outcome_of(last)))
+
+
+def team_answer(village_data: VillageData, team: Team) -> Answer:
+    """Return the lead, which names everybody by office; what is too long for it goes into its details."""
+    first, last = team.votes[0].resource, team.votes[-1].resource
+    offices = [
+        _("{post}{names}").format(
+            post=translate_term(post), names=_("、").join(row["candidate"] for row in rows)
+        )
+        for post, rows in team.offices.items()
+    ]
+    wording, rest = _("{occasion}：{offices}。"), []
+    sentence = wording.format(occasion=occasion_of(team), offices=_("，").join(offices))
+    if not offices:
+        sentence = _stop(occasion_of(team))
+    elif len(sentence) > _LONGEST_LEAD and len(offices) > 1:
+        sentence = _("{occasion}：{offices}等。").format(occasion=occasion_of(team), offices=offices[0])
+        rest = offices[1:]
+    return Answer(
+        item=last.item.name,
+        name=ELECTED,
+        asked=(_("谁当选了？"), *ASKED[ELECTED]),
+        sentence=sentence,
+        details=tuple(map(_stop, (*rest, *standing_of(village_data, team)))),
+        span=last.period.title,
+        start=first.period.start,
+        end=last.period.end,
+        source=_("；").join(source_of(village_data, vote.resource) for vote in team.votes),
+        url=village_data.resource_url(last) if first is last else village_data.item_url(last.item.name),
+    ).noting(_remarks(village_data, team))
+
+
+def standing_of(village_data: VillageData, team: Team) -> list[str]:
+    """Return which seats are empty, and when the term ends."""
+    first, offices = team.votes[0], team.offices
+    lacking = {post: count - len(offices.get(post, ())) for post, count in first.seats.items()}
+    if sum(lacking.values()) != team.size - len(team.holders):
+        lacking = {"": team.size - len(team.holders)}
+    said = [
+        _("{post}空缺{count}人").format(post=post and translate_term(post), count=count).strip()
+        for post, count in lacking.items()
+        if count > 0 and first.candidates
+    ]
+    return [*said, _term(village_data, team)] if team.holders and team.term_end else said
+
+
+def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answer]:
+    """Yield what holds after all votes of an item, the lead first; nothing for an item without votes."""
+    team = current_team(village_data, item_name)
+    if team is None:
+        return
+    yield team_answer(village_data, team)
+    votes, item = village_data.once(votes_of, item_name), village_data.latest_item(item_name)
+
+    def answer(name: str, question: str, about: Team, *said: str) -> Answer:
+        own = (way for rule in item.answers if rule.name == name for way in rule.asked)
+        asked = tuple(dict.fromkeys((question, *ASKED[name], *own)))
+        lead = team_answer(village_data, about)._replace(name=name, asked=asked)
+        return lead._replace(sentence=_stop(said[0]), details=tuple(map(_stop, said[1:]))) if said else lead
+
+    if team.holders:
+        yield answer("votes", _("当选的人得了多少票？"), team, *_tallies(team))
+    whole = team_after(votes)
+    term = [_term(village_data, whole)] if whole.term_end else []
+    if term:
+        yield answer("term", _("这一届任期到哪天？"), whole, *term)
+    for row in whole.offices.get(HEAD, [])[:1]:
+        won = _("{name}当选{post}").format(name=row["candidate"], post=translate_term(HEAD))
+        won = _("，").join((_dated_kind(row["vote"]), won))
+        yield answer("head", _("谁是主任（据选举结果）？"), whole, won, *term)
+    last = winners_of(votes[-1])
+    days = [_on(day(row["date"]), row["round"]) for row in votes[-1].rounds]
+    yield answer(
+        "day", _("最近一次投票是哪天？"), last, _("，").join(days) if days[1:] else occasion_of(last)
+    )
+    for vote in [one for one in votes if one.head.get("kind") == BY_ELECTION][-1:]:
+        yield answer("by_election", _("补选谁当选了？"), winners_of(vote))
+    for vote in [one for one in votes if one.recalls][-1:]:
+        yield answer("recall", _("罢免通过了没有？"), winners_of(vote))
+
+
+def _tallies(team: Team) -> Iterator[str]:
+    for row in team.holders:
+        vote = row["vote"]
+        text = _("{post}{candidate}得{votes}票").format(**row | {"post": translate_term(row["post"])})
+        later = [translate_term(row["round"])] if row["round"] != vote.rounds[0]["round"] else []
+        yield qualified(text, later if vote.is_renewal else [_dated_kind(vote)])
+
+
+def _remarks(village_data: VillageData, team: Team) -> Iterator[str]:
+    first, last = team.votes[0].resource, team.votes[-1].resource
+    for one in village_data.items[last.item.name]:
+        if one.is_held_back and one.period >= first.period:
+            yield _("{day}的选举记录待更正。").format(day=one.period.title)
+    if team.holders:
+        yield from later_votes(village_data, last)
+    if team.is_overfull and team.votes[0].is_renewal:
+        yield _("补选接替的是谁，请看补选记录。")
+    yield from remarks_on(village_data, [vote.resource for vote in team.votes])
+
+
+def _term(village_data: VillageData, team: Team) -> str:
+    if (end := team.term_end) is None:
+        return ""
+    return (_("任期已于{day}届满") if village_data.is_past(end) else _("任期到{day}")).format(day=day(end))
+
+
+def _dated_kind(vote: Vote) -> str:
+    """Return when a vote was, and of which kind; rounds on several days are dated by the year."""
+    is_one_day = len({row["date"] for row in vote.rounds}) < 2
+    when = day(vote.day) if is_one_day else _("{year}年").format(year=vote.resource.period.start.year)
+    kind = None if vote.recalls else vote.head.get("kind")
+    return _on(when, kind) if kind else _("{day}投票").format(day=when)
+
+
+def _on(when: str, event: str) -> str:
+    return _("{when}{event}").format(when=when, event=translate_term(event))
+
+
+def _stop(text: str) -> str:
+    return _("{text}。").format(text=text)

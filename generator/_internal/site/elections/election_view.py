@@ -1,0 +1,190 @@
+"""The view of an election: who won, each office's votes beside the number required, and the turnout."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from generator._internal.checks.elections.ballots import Row
+from generator._internal.checks.elections.quorum import EVERYBODY, mode_of, reaches, share_words
+from generator._internal.checks.elections.recalls import ARTICLES
+from generator._internal.config.catalogue.statutes import Statutes
+from generator._internal.messages import N_, _, translate_term
+from generator._internal.model.resource import Resource
+from generator._internal.site.elections.election_answers import current_team, occasion_of, standing_of
+from generator._internal.site.elections.office_holders import Team, Vote, vote_of, winners_of
+from generator._internal.site.parts.links import ListLink
+from generator._internal.site.parts.number_text import day_beside
+from generator._internal.site.village.period.election_result import (
+    VOTERS,
+    percent,
+    petition_of,
+    votes_required,
+)
+from generator._internal.site.village_data import VillageData
+
+_PERSONS, _BALLOTS = N_("{count}人"), N_("{count}张")
+_COUNTS = (
+    ("voted", N_("参加投票"), _PERSONS),
+    ("proxies", N_("其中委托"), _PERSONS),
+    ("rate", N_("参选率"), "{count}%"),
+    ("issued", N_("发出选票"), _BALLOTS),
+    ("returned", N_("收回选票"), _BALLOTS),
+    ("valid", N_("有效票"), _BALLOTS),
+    ("abstained", N_("弃权票"), _BALLOTS),
+    ("invalid", N_("废票"), _BALLOTS),
+)
+
+
+class TeamCard(NamedTuple):
+    """The card that opens a page; ``holders`` are (post, name). ``standing`` ends its answer's details."""
+
+    heading: str
+    holders: list[tuple[str, str]]
+    standing: list[str]
+
+
+class Race(NamedTuple):
+    """One round for one office. ``bars`` are (name, votes, outcome, has won), drawn up to ``scale``.
+
+    ``least`` is the number of votes required, or 0 if that is unknown; ``rule`` explains it.
+    """
+
+    title: str
+    bars: list[tuple[str, int, str, bool]]
+    scale: int
+    least: int
+    rule: str
+
+
+class ElectionView(NamedTuple):
+    """``offices`` are (title, seats, races, note); ``turnout`` is a table with a column for each round."""
+
+    team: TeamCard
+    reason: str
+    links: list[ListLink]
+    offices: list[tuple[str, int, list[Race], str]]
+    turnout: list[list[str]]
+    quorum: list[str]
+
+
+def current_card(village_data: VillageData, item_name: str) -> TeamCard | None:
+    """Return the card of an item's page; None unless the item has public votes."""
+    team = current_team(village_data, item_name)
+    return _card(village_data, team) if team else None
+
+
+def election_view(village_data: VillageData, resource: Resource) -> ElectionView | None:
+    """Return the view of a public record of an election; None for any other."""
+    vote, law = vote_of(village_data, resource), village_data.config.law
+    if vote is None:
+        return None
+    offices = [
+        (translate_term(post), vote.seats.get(post, 0), list(_races(law, vote, post)), "")
+        for post in dict.fromkeys(row["post"] for row in vote.candidates)
+    ]
+    return ElectionView(
+        team=_card(village_data, winners_of(vote)),
+        reason=vote.head.get("reason") or "",
+        links=list(_links(village_data, resource)),
+        offices=[*_recalls(law, vote), *offices],
+        turnout=_turnout(vote),
+        quorum=list(dict.fromkeys(_quorum(law, vote))),
+    )
+
+
+def _card(village_data: VillageData, team: Team) -> TeamCard:
+    holders = [
+        (translate_term(post), row["candidate"]) for post, rows in team.offices.items() for row in rows
+    ]
+    return TeamCard(occasion_of(team), holders, standing_of(village_data, team))
+
+
+def _links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
+    team = current_team(village_data, resource.item.name)
+    if team is None or not team.votes[0].is_renewal:
+        return
+    if len(team.votes) > 1:
+        yield ListLink(_("看本届班子"), "", None, village_data.item_url(resource.item.name))
+    if (general := team.votes[0].resource).path != resource.path:
+        yield ListLink(_("看换届结果"), general.period.title, None, village_data.resource_url(general))
+
+
+def _races(law: Statutes, vote: Vote, post: str) -> Iterator[Race]:
+    mode = mode_of(vote.resource.village.kind, vote.head.get("mode"))
+    own = sorted((row for row in vote.candidates if row["post"] == post), key=lambda row: -row["votes"])
+    rounds = [count for count in vote.rounds if any(row["round"] == count["round"] for row in own)]
+    for count in rounds:
+        rows = (row for row in own if row["round"] == count["round"])
+        bars = [
+            (row["candidate"], row["votes"], translate_term(row["outcome"]), row["has_won"]) for row in rows
+        ]
+        title = _("{when}{event}").format(when=_day(vote, count), event=translate_term(count["round"]))
+        keys = () if mode is None else mode.elected if count["is_first"] else mode.again
+        race = _race(law, keys, count, bars)
+        yield race._replace(title=title) if len(rounds) > 1 or not count["is_first"] else race
+
+
+def _race(law: Statutes, keys: tuple[str, ...], count: Row, bars: list[tuple[str, int, str, bool]]) -> Race:
+    whole, rule = count["voted"], _("{whole}人投票，得票要{share}。")
+    if not count.get("is_first", True):
+        whole, rule = count["returned"], _("收回选票{whole}张，得票要{share}，票多的当选。")
+    demands = [
+        (votes_required(article, whole), rule.format(whole=whole, share=share_words(article)))
+        for article in law.in_force(keys if whole else (), count["date"])
+    ]
+    return Race("", bars, max(whole or 1, *(bar[1] for bar in bars)), *max(demands, default=(0, "")))
+
+
+def _recalls(law: Statutes, vote: Vote) -> Iterator[tuple[str, int, list[Race], str]]:
+    keys = ARTICLES.get(vote.resource.village.kind, {}).get("passed", ())
+    for row in vote.recalls:
+        agreed = (_("同意罢免"), row["yes"], translate_term(row["outcome"]), row["has_won"])
+        race = _race(law, keys, row, [agreed, (_("反对罢免"), row["no"], "", False)])
+        after = _("职务终止，空出的位置可以补选") if row["has_won"] else _("本人继续任职")
+        title = _("罢免{post}{name}").format(post=translate_term(row["post"]), name=row["candidate"])
+        yield (
+            title,
+            0,
+            [race._replace(title=after)],
+            _("{text}。").format(text=petition_of(vote.resource, law, row)),
+        )
+
+
+def _turnout(vote: Vote) -> list[list[str]]:
+    counts = [
+        row | {"rate": percent(row["voted"], row["registered"])}
+        if row["voted"] and row["registered"]
+        else row
+        for row in (*vote.recalls, *vote.rounds)
+    ]
+    _how, voters = VOTERS.get(vote.head.get("mode", ""), VOTERS[EVERYBODY])
+    rows = [
+        [_(label), *("—" if row.get(role) is None else _(unit).format(count=row[role]) for row in counts)]
+        for role, label, unit in (("registered", voters, _PERSONS), *_COUNTS)
+        if any(row.get(role) is not None for row in counts)
+    ]
+    heads = [_day(vote, row) for row in counts]
+    if len(set(heads)) < len(heads):
+        heads = [row.get("candidate") or translate_term(row["round"]) for row in counts]
+    return [heads, *rows] if rows else []
+
+
+def _quorum(law: Statutes, vote: Vote) -> Iterator[str]:
+    kind = vote.resource.village.kind
+    demands = [(row, ARTICLES.get(kind, {}).get("turnout", ())) for row in vote.recalls]
+    if mode := mode_of(kind, vote.head.get("mode")):
+        demands += ((row, mode.turnout) for row in vote.rounds if row["is_first"])
+    for row, keys in demands:
+        for article in law.in_force(() if None in (row["voted"], row["registered"]) else keys, row["date"]):
+            is_reached = reaches(article, row["voted"], row["registered"])
+            text = (
+                _("{day}的投票人数要{share}，已经达到。")
+                if is_reached
+                else _("{day}的投票人数要{share}，记录未显示达到。")
+            )
+            yield text.format(day=_day(vote, row), share=share_words(article))
+
+
+def _day(vote: Vote, count: Row) -> str:
+    return day_beside(count["date"], vote.resource.period.start.year)

@@ -1,0 +1,136 @@
+"""Who holds each office, after one vote and after all of them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.checks.books.citations import split_cell
+from generator._internal.checks.elections.ballots import Ballots, Row, by_role, head_of
+from generator._internal.checks.elections.candidates import Contest
+from generator._internal.checks.elections.majorities import Majority
+from generator._internal.checks.elections.quorum import BY_ELECTION
+from generator._internal.checks.elections.recalls import Recall
+from generator._internal.model.resource import Resource
+from generator._internal.site.village_data import VillageData
+
+HEAD = "主任"
+
+
+class Vote(NamedTuple):
+    """A public record, with its rows keyed by role. ``day`` is that of its last round."""
+
+    resource: Resource
+    head: Row
+    day: date
+    rounds: list[Row]
+    seats: dict[str, int]
+    candidates: list[Row]
+    recalls: list[Row]
+
+    @property
+    def is_renewal(self) -> bool:
+        """Return whether it elects a new committee, and does not fill the seats of an earlier one."""
+        is_first = any(row["is_first"] for row in self.rounds)
+        return (
+            bool(self.candidates) and is_first and self.head.get("kind") != BY_ELECTION and not self.recalls
+        )
+
+
+class Team(NamedTuple):
+    """The rows of those whom ``votes`` leave in office, the head first; ``size`` counts all seats."""
+
+    votes: tuple[Vote, ...]
+    holders: list[Row]
+    size: int
+
+    @property
+    def offices(self) -> dict[str, list[Row]]:
+        """Return the holders by post."""
+        posts = dict.fromkeys(row["post"] for row in self.holders)
+        return {post: [row for row in self.holders if row["post"] == post] for post in posts}
+
+    @property
+    def is_overfull(self) -> bool:
+        """Return whether somebody must have left, and no record says who."""
+        seats = self.votes[0].seats
+        is_crowded = any(len(rows) > seats.get(post, self.size) for post, rows in self.offices.items())
+        return len(self.votes) > 1 and (is_crowded or len(self.holders) > self.size)
+
+    @property
+    def term_end(self) -> date | None:
+        """Return the last day of the term, if a record states it."""
+        return next(filter(None, (vote.head.get("term_end") for vote in reversed(self.votes))), None)
+
+
+def vote_of(village_data: VillageData, resource: Resource) -> Vote | None:
+    """Return a public record of an election; None for any other."""
+    item = resource.item
+    ballots = item.check(Ballots) if item.layout == "election" and not item.is_private else None
+    if ballots is None or resource.path not in village_data.tables:
+        return None
+    if not item.parts[ballots.results].name_of("candidate"):
+        return None
+    contest, majority, recall = item.check(Contest), item.check(Majority), item.check(Recall)
+
+    def rows(part: str) -> list[Row]:
+        own = (row for row, _line in by_role(resource.parts[part]))
+        return [row | {"post": HEAD} if contest and row.get("post") in contest.single else row for row in own]
+
+    head, rounds = head_of(resource), rows(ballots.rounds)
+    first_day = head.get("date") or resource.period.start
+    for row in rounds:
+        row.update(date=row.get("date") or first_day, is_first=not majority or row["round"] == majority.first)
+    rounds.sort(key=lambda row: (row["date"], not row["is_first"]))
+    # A later round fills seats, and adds none.
+    seats: dict[str, int] = {}
+    for row in rows(ballots.seats):
+        seats[row["post"]] = max(row["seats"], seats.get(row["post"], 0))
+    candidates = [row | {"has_won": row["outcome"] == ballots.elected} for row in rows(ballots.results)]
+    recalls = (
+        [row | {"has_won": row["outcome"] == recall.passed} for row in rows(recall.part)] if recall else []
+    )
+    last_day = max((row["date"] for row in (*rounds, *recalls)), default=first_day)
+    return Vote(resource, head, last_day, rounds, seats, sorted(candidates, key=_rank), recalls)
+
+
+def votes_of(village_data: VillageData, item_name: str) -> list[Vote]:
+    """Return an item's public votes, oldest first."""
+    records = (one for one in village_data.items.get(item_name, ()) if one.item.layout == "election")
+    votes = filter(None, (vote_of(village_data, one) for one in records))
+    # On one day, a recall comes before the by-election that it causes.
+    return sorted(votes, key=lambda vote: (vote.resource.period.start, not vote.recalls))
+
+
+def winners_of(vote: Vote) -> Team:
+    """Return those whom one vote elected, in any of its rounds."""
+    winners = [row | {"vote": vote} for row in vote.candidates if row["has_won"]]
+    return Team((vote,), winners, sum(vote.seats.values()) or vote.head.get("seats") or len(winners))
+
+
+def team_after(votes: list[Vote]) -> Team:
+    """Return who is in office after ``votes``, of which there must be one."""
+    team = winners_of(votes[0])
+    for vote in votes[1:]:
+        team = winners_of(vote) if vote.is_renewal else _changed(team, vote)
+    return team
+
+
+def _changed(team: Team, vote: Vote) -> Team:
+    winners = winners_of(vote).holders
+    # A winner gives up the post that they had.
+    gone = {row["candidate"] for row in (*winners, *vote.recalls) if row["has_won"]}
+    gone.update(split_cell(vote.head.get("member") or ""))
+    if not gone:
+        return team
+    first, filled = team.votes[0], Counter(row["post"] for row in winners)
+    seats = (first.seats if first.is_renewal else {}) | {HEAD: 1}
+    vacated = {post for post, count in seats.items() if filled[post] >= count}
+    vacated |= {row["post"] for row in vote.recalls if row["has_won"] and seats.get(row["post"]) == 1}
+    staying = [row for row in team.holders if row["candidate"] not in gone and row["post"] not in vacated]
+    return Team((*team.votes, vote), sorted((*staying, *winners), key=_rank), team.size)
+
+
+def _rank(row: Row) -> tuple[bool, bool]:
+    return row["post"] != HEAD, f"副{HEAD}" not in row["post"]

@@ -1,0 +1,111 @@
+"""The pages of elections say who holds each office, whatever came after the first round."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from generator._internal.site.answers.village_answers import item_answers, village_answers
+from generator._internal.site.elections.election_answers import home_fact
+from tests.support.pages.drawing import SmallCounty, page_at
+
+SEATS = "职数: [{职务: 主任, 应选: 1}, {职务: 委员, 应选: 2}]\n"
+TEAM = ("委员 乙夏 当选", "委员 丙秋 当选", "主任 甲春 当选")
+
+
+def vote(
+    county: SmallCounty, *candidates: str, more: str = "", kind: str = "换届", day: str = "2026-04-18"
+) -> None:
+    rows = "".join(
+        "- {{职务: {}, 姓名: {}, 得票: 60, 结果: {}}}\n".format(*one.split()) for one in candidates
+    )
+    county.put(f"election/{day}.yaml", f"名称: 选举\n类型: {kind}\n选举日: {day}\n{more}候选人:\n{rows}")
+
+
+def lead(county: SmallCounty) -> str:
+    return item_answers(county.book(), "election")[0].in_short.replace(" ", "")
+
+
+def test_a_short_form_names_the_head_first_and_draws_no_line_that_it_cannot_know(county: SmallCounty):
+    vote(county, *TEAM)
+    site = county.site()
+
+    assert lead(county) == "2026年4月18日换届，3人当选：主任甲春，委员乙夏、丙秋。"
+    for url in ("election/2026-04-18/", "election/", "topics/election/"):
+        assert "主任甲春，委员乙夏、丙秋" in page_at(site, url).content
+    assert "至少要" not in page_at(site, "election/2026-04-18/").content
+
+
+@pytest.mark.parametrize(
+    ("candidates", "seats", "said"),
+    [
+        (TEAM[1:], SEATS, "2人当选：主任甲春，委员丙秋。委员空缺1人。"),
+        (TEAM[1:], "应选总数: 3\n", "2人当选：主任甲春，委员丙秋。空缺1人。"),
+        (("主任 甲春 未当选",), SEATS, "没有人当选。主任空缺1人。委员空缺2人。"),
+    ],
+)
+def test_empty_seats_are_told(county: SmallCounty, candidates: tuple[str, ...], seats: str, said: str):
+    vote(county, *candidates, more=seats)
+
+    assert lead(county) == f"2026年4月18日换届，{said}"
+
+
+@pytest.mark.parametrize(
+    ("winner", "left", "said"),
+    [
+        ("委员 丁冬", "离任人: 乙夏\n", "截至2026年9月5日在任：主任甲春，委员丙秋、丁冬。"),
+        ("委员 丁冬", "", "本届先后当选：主任甲春，委员乙夏、丙秋、丁冬。补选接替的是谁，请看补选记录。"),
+        ("村主任 乙夏", "", "截至2026年9月5日在任：主任乙夏，委员丙秋。委员空缺1人。"),
+    ],
+)
+def test_a_by_election_replaces_only_whom_the_fields_show(
+    county: SmallCounty, winner: str, left: str, said: str
+):
+    vote(county, *TEAM, more=SEATS)
+    vote(county, f"{winner} 当选", more=f"事由: 乙夏辞职\n{left}", kind="补选", day="2026-09-05")
+
+    assert lead(county) == said
+    assert "2026年9月5日 · 补选" in page_at(county.site(), "election/2026-09-05/").content
+
+
+def test_a_new_election_ends_the_former_committee(county: SmallCounty):
+    vote(county, *TEAM, day="2021-04-18")
+    vote(county, "主任 丁冬 当选")
+
+    assert "甲春" not in repr(village_answers(county.book()))
+
+
+def test_a_large_committee_has_a_short_lead_and_loses_nobody(county: SmallCounty):
+    names = [f"{surname}氏青松" for surname in "乙丙丁戊己庚辛壬"]
+    vote(county, TEAM[2], *(f"委员 {name} 当选" for name in names))
+
+    answer = item_answers(county.book(), "election")[0]
+
+    assert len(answer.sentence) <= 60 and "、".join(names) in answer.with_details
+
+
+def test_the_home_page_s_fact_is_the_head_and_the_term(county: SmallCounty):
+    assert home_fact(county.book()) is None
+    vote(county, *TEAM, more="任期止: 2031-04-17\n")
+
+    facts = ["|".join(home_fact(county.book(date(2031, 4, day))) or ()).replace(" ", "") for day in (17, 18)]
+
+    assert facts == [
+        "甲春当选主任|任期到2031年4月17日|liuhe/election/2026-04-18/",
+        "甲春当选主任|任期已于2031年4月17日届满|liuhe/election/2026-04-18/",
+    ]
+
+
+def test_a_later_vote_that_is_held_back_is_noted(county: SmallCounty):
+    vote(county, *TEAM)
+    vote(county, "主任 丁冬 也许", kind="补选", day="2026-09-05")
+
+    assert lead(county).endswith("委员乙夏、丙秋。2026年9月5日的选举记录待更正。")
+
+
+@pytest.mark.parametrize(("valid", "errors"), [(95, []), (98, []), (96, ["ballots-split"])])
+def test_blank_ballots_count_apart_or_among_the_valid(county: SmallCounty, valid: int, errors: list[str]):
+    vote(county, *TEAM, more=f"参加投票: 100\n收回选票: 100\n有效票: {valid}\n废票: 2\n弃权票: 3\n")
+
+    assert [one.code for one in county.book().items["election"][0].findings if one.is_error] == errors
