@@ -15,10 +15,13 @@ parts:
       - {name: 条, type: integer, example: "1", role: number, constraints: {required: true, minimum: "1"}}
       - {name: 标题, type: string, example: 公共卫生, role: lead, constraints: {maxLength: 30}}
       - {name: 内容, type: string, example: 每周五各户打扫门前院坝。, role: text, constraints: {required: true, maxLength: 1000}}
+      - {name: 章, type: string, role: chapter, optional: true, description: 写在一章的头一条，如「第二章 环境卫生」, constraints: {maxLength: 300}}
+      - {name: 条号, type: string, role: label, optional: true, description: 原文的编号和「条」不一样时才写，如「（三）」, constraints: {maxLength: 20}}
+      - {name: 原条, type: string, role: former, optional: true, description: 由上一版的哪几条改来，如「1、2」, constraints: {maxLength: 60, pattern: "[0-9][0-9、，,； ]*"}}
     primaryKey: [条]
     short:
       ask: [内容]
-      keys: {条: [序号], 内容: [正文, 条文]}
+      keys: {条: [序号], 内容: [正文, 条文], 章: [章节]}
   步骤:
     title: 制定过程
     fields:
@@ -62,11 +65,11 @@ disclosure:
   in_force: {from: 施行日期}
   answers:
     summary:
-      asked: [村规民约是哪天通过的, 村规民约有几条]
+      asked: [村规民约有几条, 村规民约是什么, 村里有什么规矩, 村规民约什么时候开始施行, 现在的村规是哪一版, 居民公约有几条]
+    adopted:
+      question: 是哪天通过的？
+      asked: [村规民约是哪天通过的, 村规民约是什么时候定的, 居民公约是哪天通过的]
       say: "{名称}在 {通过日期}通过。"
-      also:
-        - {part: 条款, say: "共 {count}。"}
-        - {say: "从 {施行日期}起施行。"}
   laws:
     stages: {part: 步骤, stage: 步骤, date: 日期, order: [征集民意, 拟定草案, 提请审核, 审议表决, 备案公布]}
     continuous: {rules: [{part: 条款, column: 条}]}

@@ -88,6 +88,20 @@ def test_the_items_of_an_article_stay_inside_it(items: tuple[str, str]):
     ]
 
 
+@pytest.mark.parametrize("chapters", [("第一章 总则", "第二章 卫生"), ("总 则", "日常行为")])
+@pytest.mark.parametrize(("one", "two"), [("第一条", "第二条"), ("1.", "2.")])
+def test_chapters_and_numbers_stay_as_adopted(chapters: tuple[str, str], one: str, two: str):
+    lines = (chapters[0], f"{one} 守约。", chapters[1], f"{one} 门前三包：", "（一）扫路。", f"{two} 拴狗。")
+
+    first, *rest = rows_of(read("village_rules", "村规民约", *lines).fields, "条款")
+
+    assert first["章"] == chapters[0]
+    assert rest == [
+        {"条": "2", "章": chapters[1], "条号": one, "内容": "门前三包：\n（一）扫路。"},
+        {"条": "3", "条号": two, "内容": "拴狗。"},
+    ]
+
+
 def test_an_article_keeps_its_number_and_a_last_line_that_names_an_office():
     found = read(
         "village_rules", "村规民约", "第一条 守约。", "第三条 有争议的，先调解", "不成的报镇人民政府"
@@ -95,7 +109,6 @@ def test_an_article_keeps_its_number_and_a_last_line_that_names_an_office():
 
     assert rows_of(found.fields, "条款")[1] == {
         "条": "3",
-        "标题": "有争议的",
         "内容": "有争议的，先调解\n不成的报镇人民政府",
     }
 

@@ -64,7 +64,6 @@ def found_in(folder: Path, path: str, content: bytes) -> list[str]:
         (RULES, "2026-01-20", "2026/1/20"),
         (RULES, "名称", "标题"),
         (RULES, ARTICLES, "- 第一条 爱护公物。\n  - 第二条酒席从简。"),
-        (RULES, ARTICLES, "- 1. 爱护公物。\n  - 2、酒席从简。\n  -"),
         (RULES, ARTICLES, "第一条: 爱护公物。\n  第二条: 酒席从简。"),
         (RULES, ARTICLES, "- {条: 一, 内容: 爱护公物。}\n  - {内容: 酒席从简。}"),
     ],

@@ -166,14 +166,14 @@ def test_a_document_is_called_by_its_own_name(sites):
 def test_a_rule_that_was_replaced_says_so_and_the_one_in_force_does_not(sites):
     old, new = (page(sites, "qingshi", f"village_rules/{year}/") for year in (2021, 2026))
 
-    assert "这是以前的版本，现在的是「" in old.text
-    assert "这是以前的版本" not in new.text
+    assert "已停用，由2026年版取代" in old.text
+    assert "已停用" not in new.text
 
 
 def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
     found = page(sites, "qingshi", "village_rules/2026/")
 
-    assert found.texts("h3")[:2] == ["第 1 条 有事好商量", "第 2 条 看得懂的账"]
+    assert found.texts("h2")[:2] == ["第一条 有事好商量", "第二条 看得懂的账"]
     steps = " ".join(text.split()[0] for text in found.texts("li"))
     assert "征集民意 拟定草案 提请审核 审议表决 备案公布" in steps
 

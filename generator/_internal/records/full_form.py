@@ -10,11 +10,13 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from generator._internal.config.yaml_result import Lines, YamlText
-from generator._internal.formats.cells.article_numbers import article_number, split_numbers
+from generator._internal.formats.cells.article_numbers import article_number
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_values import canonical_value
+from generator._internal.records.typed_articles import number_articles, take_chapters
 
+_Path = tuple[str | int, ...]
 _EMPTY: tuple[object, ...] = ("", [], {})
 
 
@@ -35,9 +37,10 @@ def full_form(document: YamlText, head: TableSchema, parts: Mapping[str, TableSc
         # 应选名额 is a field if it holds one value, and a list if it holds several.
         others = (key for key in head.short.keys.get(name, ()) if not isinstance(rest.get(key, ""), str))
         key = name if name in rest else next(others, name)
-        rows = _entries(document, key, schema) if rest.get(key) else []
+        rows = _entries(document, (key,), rest[key], schema) if rest.get(key) else []
         if rows is not None:
             rest.pop(key, None)
+            take_chapters([row.cells for row in rows if row.cells], schema)
             lists[name] = [row for row in rows if row.cells]
     top = _row(rest, {key: document.line_of(key) for key in rest}, 1, head)
     for name, rows in lists.items():
@@ -48,7 +51,7 @@ def full_form(document: YamlText, head: TableSchema, parts: Mapping[str, TableSc
     for name, rows in lists.items():
         if rows:
             _fill(rows, parts[name], top, lists)
-            _number(rows, parts[name])
+            number_articles([row.cells for row in rows], parts[name])
     values = {name: [row.cells for row in rows] for name, rows in lists.items() if rows}
     return replace(document, value=top.cells | values, lines=document.lines | _lines(top, lists))
 
@@ -79,18 +82,24 @@ def _row(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema
     return row
 
 
-def _entries(document: YamlText, key: str, schema: TableSchema) -> list[_Row] | None:
-    """Return the rows of the list under ``key``; None if it has another shape."""
-    value, names = document.value[key], names_by_key(schema)
+def _entries(document: YamlText, at: _Path, value: Any, schema: TableSchema) -> list[_Row] | None:
+    """Return the rows of the list ``value``; None if it has another shape."""
+    names = names_by_key(schema)
     if isinstance(value, str):
         return None
-    entries: Iterable[tuple[tuple[str | int, ...], Any]] = (
-        [((key,), value)] if isinstance(value, dict) else (((key, n), one) for n, one in enumerate(value))
+    entries: Iterable[tuple[_Path, Any]] = (
+        [(at, value)] if isinstance(value, dict) else (((*at, n), one) for n, one in enumerate(value))
     )
-    rows, text = [], schema.name_of("text")
+    rows: list[_Row] = []
+    text = schema.name_of("text")
     for path, entry in entries:
         line = document.line_of(*path)
-        if isinstance(entry, dict):
+        if chapters := _chapters(entry, schema):
+            for key, heading in chapters.items():
+                if (articles := _entries(document, (*path, key), entry[key], schema)) is None:
+                    return None
+                rows += (_Row({schema.name_of("chapter") or "": heading}, {}, line), *articles)
+        elif isinstance(entry, dict):
             lines = {name: document.line_of(*path, name) for name in entry}
             pair = _pair(entry, schema) if names.keys().isdisjoint(entry) else None
             if pair is None:
@@ -104,6 +113,20 @@ def _entries(document: YamlText, key: str, schema: TableSchema) -> list[_Row] | 
         elif entry not in _EMPTY:
             return None
     return rows
+
+
+def _chapters(entry: object, schema: TableSchema) -> dict[str, str]:
+    """Return the headings of an entry that holds articles, by the keys under which these stand."""
+    if not isinstance(entry, dict) or not (chapter := schema.name_of("chapter")):
+        return {}
+    names = names_by_key(schema)
+    lists = [key for key, value in entry.items() if not isinstance(value, str)]
+    others = [key for key in entry if key not in lists]
+    if not others and not any(key in names or article_number(key) for key in lists):
+        return {key: key for key in lists}
+    fields = {names.get(key) for key in others}
+    is_heading = len(lists) == 1 and fields - {schema.name_of("lead")} == {chapter}
+    return {lists[0]: " ".join(entry[key] for key in others)} if is_heading else {}
 
 
 def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | None:
@@ -135,20 +158,6 @@ def _fill(rows: list[_Row], schema: TableSchema, top: _Row, lists: Mapping[str, 
     for row in rows:
         for name, value in given.items():
             row.cells.setdefault(name, value)
-
-
-def _number(rows: list[_Row], schema: TableSchema) -> None:
-    """Give each article without a number the one that its text begins with, or else the next."""
-    number, text = schema.name_of("number"), schema.name_of("text")
-    if not number or not text:
-        return
-    bare = [row.cells for row in rows if number not in row.cells and isinstance(row.cells.get(text), str)]
-    for cells, (stated, rest) in zip(bare, split_numbers([cells[text] for cells in bare]), strict=True):
-        if stated:
-            cells.update({number: stated, text: rest})
-    last = 0
-    for row in rows:
-        last = int(article_number(str(row.cells.setdefault(number, str(last + 1)))) or last + 1)
 
 
 def _lines(top: _Row, lists: Mapping[str, list[_Row]]) -> Lines:

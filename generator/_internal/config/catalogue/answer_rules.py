@@ -72,7 +72,9 @@ def load_in_force(disclosure: Section, item: DisclosureItem) -> InForce | None:
 
 def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
     # The layout counts too, so that a mistake in a ledger's checks is reported there and not here.
-    if name in LEDGER_ANSWERS and "say" not in section and (item.is_ledger or item.layout == "ledger"):
+    is_of_ledger = name in LEDGER_ANSWERS and (item.is_ledger or item.layout == "ledger")
+    has_articles = any(part.name_of("number") and part.name_of("text") for part in item.parts.values())
+    if "say" not in section and (is_of_ledger or (name == "summary" and has_articles)):
         asked = section.texts("asked")
         for placeholder, operation in (
             found for text in asked for found in _placeholders(section, "asked", text)

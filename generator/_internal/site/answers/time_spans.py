@@ -10,6 +10,7 @@ from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource, postings_of
 from generator._internal.site.answers.remarks.later_votes import vote_kind
 from generator._internal.site.parts.number_text import day
+from generator._internal.site.rules.articles import stated_start
 from generator._internal.site.village_data import VillageData
 
 _MONTHS = 12
@@ -84,9 +85,10 @@ def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator
 
 
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:
-    """Return those of ``resources`` whose period has begun, or else those of the first period to come."""
-    first = min((one.period.start for one in resources), default=date.min)
-    return [one for one in resources if village_data.has_come(one.period.start) or one.period.start == first]
+    """Return those of ``resources`` that have begun or taken effect, or else the first to come."""
+    starts = [(one, stated_start(one) or one.period.start) for one in resources]
+    first = min((start for _one, start in starts), default=date.min)
+    return [one for one, start in starts if village_data.has_come(start) or start == first]
 
 
 def series_of(village_data: VillageData, resource: Resource) -> list[Resource]:

@@ -44,6 +44,7 @@ from generator._internal.site.answers.year_answers import answers_of_year, parts
 from generator._internal.site.elections.election_answers import ASKED, ELECTED, current_answers, team_answer
 from generator._internal.site.elections.office_holders import vote_of, winners_of
 from generator._internal.site.guides.guide_answers import guide_answers
+from generator._internal.site.rules.editions import edition_answer, edition_of
 from generator._internal.site.village.thing_finder import Thing
 from generator._internal.site.village_data import VillageData
 
@@ -159,6 +160,8 @@ def _leads(village_data: VillageData, resource: Resource) -> Iterator[Answer]:
         yield month_answer(village_data, [resource])
     elif vote := village_data.once(vote_of, resource):
         yield team_answer(village_data, winners_of(vote))
+    elif edition := edition_of(village_data, resource):
+        yield edition_answer(village_data, edition)
     elif resource.path in village_data.tables:
         for rule in resource.item.answers:
             if rule.sentences and not rule.each:

@@ -10,6 +10,9 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.parts.html_tables import paragraphs
 
+# Up to this many articles need no table of contents.
+FEW_ARTICLES = 8
+
 
 class Article(NamedTuple):
     """One article. ``label`` is its number as printed; ``cited`` adds the chapter if others share that.
@@ -24,6 +27,7 @@ class Article(NamedTuple):
     title: str
     texts: tuple[str, ...]
     opens: tuple[str, ...]
+    chapter: str
     former: str
 
 
@@ -62,6 +66,8 @@ def read_articles(table: Table) -> tuple[Article, ...]:
         chapter = heading or chapter
         cited = " ".join((*paragraphs(chapter), label))
         title = "" if title == label else title
-        articles.append(Article(count, f"a{position}", label, cited, title, paragraphs(text), opens, former))
+        articles.append(
+            Article(count, f"a{position}", label, cited, title, paragraphs(text), opens, chapter, former)
+        )
     is_unique = len({one.label for one in articles}) == len(articles)
     return tuple(one._replace(cited=one.label) if is_unique else one for one in articles)

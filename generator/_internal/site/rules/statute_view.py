@@ -10,7 +10,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.documents import head_cell
 from generator._internal.site.parts.number_text import day
-from generator._internal.site.rules.articles import Article, stated_start
+from generator._internal.site.rules.articles import FEW_ARTICLES, Article, stated_start
 from generator._internal.site.rules.editions import edition_name, edition_note, edition_of
 from generator._internal.site.village_data import VillageData
 
@@ -36,6 +36,13 @@ class StatuteView(NamedTuple):
     gone: tuple[Article, ...]
 
     @property
+    def contents(self) -> list[tuple[str, str, str]]:
+        """Return anchor, number and title of the chapters, or else of the articles; none if they are few."""
+        articles = [one.article for one in self.articles] if len(self.articles) > FEW_ARTICLES else []
+        chapters = [(one.anchor, "", " ".join(one.opens)) for one in articles if one.opens]
+        return chapters or [(one.anchor, one.label, one.title) for one in articles]
+
+    @property
     def changes(self) -> list[tuple[str, list[Article]]]:
         """Return each mark with its articles."""
         marks = dict.fromkeys(one.mark for one in self.articles if one.mark)
@@ -44,7 +51,7 @@ class StatuteView(NamedTuple):
 
 def statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
     """Return the view of an edition; None for any other record."""
-    if (edition := edition_of(village_data, resource)) is None:
+    if (edition := edition_of(village_data, resource)) is None or resource.item.layout != "document":
         return None
     former = edition_of(village_data, edition.former) if edition.former else None
     before, articles = former.articles if former and edition.articles else (), edition.articles

@@ -29,6 +29,7 @@ from generator._internal.site.parts.links import ListLink, MenuEntry, punctualit
 from generator._internal.site.parts.number_text import amount, day, in_unit, size_text
 from generator._internal.site.parts.status_badges import badge_of, note_of
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.rules.editions import edition_note
 from generator._internal.site.village.home_days import (
     DAYS_IN_VIEW,
     NOTICE_BEFORE,
@@ -329,7 +330,11 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
     if obligation.resource is not None:
         title = resource_title(obligation.resource)
         times = sum(not entry.is_update for entry in village_data.corrections.of(obligation.resource.path))
-        notes = (*title_notes(village_data, obligation.resource), note_of(obligation, times))
+        notes = (
+            edition_note(village_data, obligation.resource),
+            *title_notes(village_data, obligation.resource),
+            note_of(obligation, times),
+        )
         return ListLink(
             title,
             " · ".join(filter(None, notes)),

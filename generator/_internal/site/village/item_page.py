@@ -29,10 +29,11 @@ from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import amount
 from generator._internal.site.public_table import totals_of_closed
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.rules.editions import RULES
+from generator._internal.site.rules.statute_view import statute_view
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.category_rows import category_rows
 from generator._internal.site.village.home_page import obligation_line
-from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
 from generator._internal.site.village.period.question_panel import AskingView, item_asking
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
@@ -146,7 +147,7 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
     ]
     return ItemView(
         title=translate_term(item.title),
-        question=translate_term(item.question),
+        question=translate_term(item.description if item.name == RULES else item.question),
         description=translate_term(item.description),
         lines=tuple(_line(village_data, obligation) for obligation in obligations),
         charts=() if is_stock and history else tuple(_charts(village_data, obligations)),
@@ -274,17 +275,18 @@ def _newest(obligations: list[Obligation]) -> list[Obligation]:
 
 
 def rule_book_jumps(village_data: VillageData, item: DisclosureItem) -> tuple[tuple[str, str, str], ...]:
-    """Return URL and title of each article in an item's newest set of rules."""
+    """Return URL and title of each chapter or article of an item's rules in force."""
     published = [
         resource for resource in village_data.items.get(item.name, ()) if resource.path in village_data.tables
     ]
     published = begun(village_data, published)
-    for table in published[-1].parts.values() if published else ():
-        if is_rule_book(table):
-            url = village_data.resource_url(published[-1])
-            jumps = jumps_to(articles_of(table))
-            return tuple((f"{url}#a{number}", title, words) for number, title, words in jumps)
-    return ()
+    view = statute_view(village_data, published[-1]) if published else None
+    url = village_data.resource_url(published[-1]) if view else ""
+    return (
+        tuple((f"{url}#{anchor}", title, "") for anchor, _label, title in view.contents if title)
+        if view
+        else ()
+    )
 
 
 def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int) -> Markup | None:

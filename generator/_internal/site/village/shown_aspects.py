@@ -43,6 +43,8 @@ from generator._internal.site.village.period.receipt_list import hidden_columns
 from generator._internal.site.village.period.table_warnings import public_warnings
 from generator._internal.site.village_data import VillageData
 
+# An upgrade gives these columns to rules whose files have not changed.
+_ARTICLE_ROLES = ("chapter", "label", "former")
 _FIGURE = re.compile("[0-9]+")
 # The checks whose options decide which figures a page prints or derives; the others only accept or refuse.
 _DISPLAY_CHECKS = ("total", "running_balance", "continuity", "cross_total", "ballots")
@@ -198,7 +200,7 @@ def _columns(resource: Resource, hidden: set[str]) -> Iterator[object]:
     for schema in (item.schema, *parts):
         yield "" if schema is item.schema else schema.title
         for field in schema.fields:
-            if field.name not in hidden:
+            if field.name not in hidden and field.role not in _ARTICLE_ROLES:
                 yield field.name, field.type, field.role, field.unit, str(field.step), field.privacy
 
 
@@ -284,7 +286,7 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
         "\n".join(table.texts[field.name])
         for table in masked
         for field in table.schema.fields
-        if field.name in table.texts and not field.is_numeric
+        if field.name in table.texts and not field.is_numeric and field.role not in _ARTICLE_ROLES
     ]
     warnings = [
         (finding.code, finding.place.line, finding.place.column, str(finding.facts.get("limit", "")))

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
-from generator._internal.formats.cells.article_numbers import NUMBER, STYLES
+from generator._internal.formats.cells.article_numbers import CHAPTER, STYLES, label_before, usual_label
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.document_yaml import field_name
@@ -15,11 +16,9 @@ from generator._internal.importer.documents.fields.document_reading import Docum
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
 
-_CHAPTER = lazy_regex(rf"第\s*{NUMBER}\s*[章节][^，。；]{{0,20}}")
-_HEADED = lazy_regex(r"(?:【([^】]{1,30})】|([^，。；：:！？\s]{1,12})[：:\s])\s*(\S.*)", re.DOTALL)
-_HEADING_LENGTH = 15
-_HALF_DAY = lazy_regex("[自于在从]?[0-9年月日]+$")
-_CLAUSE = lazy_regex(r"[，。；,;()（）\n]")
+_BARE = lazy_regex(r"[^，。；：！？,;:]{1,15}")
+_TITLED = lazy_regex(r"(?s)(?:【([^】]{1,30})】|([^，。；：！？,;:\n]{1,15})\n)\s*(\S.*)")
+_RUN_IN = lazy_regex(r"(?s)([^，。；：:！？\s]{1,12})[：: 　]+(\S.*)")
 # The clauses that a township's review most often removes. A match only produces a warning.
 _QUESTIONABLE = (
     (
@@ -35,9 +34,18 @@ _QUESTIONABLE = (
 )
 
 
+class _Article(NamedTuple):
+    """An article with its printed number; the headings before it and its own lines are by block index."""
+
+    number: int
+    label: str
+    headings: dict[int, str]
+    texts: dict[int, str]
+
+
 def is_article(text: str) -> bool:
     """Return whether a line begins with a number, as an article does."""
-    return any(style.match(text) for style in STYLES) or bool(_CHAPTER.fullmatch(text))
+    return any(style.match(text) for style in STYLES) or bool(CHAPTER.fullmatch(text))
 
 
 def take_articles(reading: DocumentReading) -> None:
@@ -46,28 +54,94 @@ def take_articles(reading: DocumentReading) -> None:
     found = next(((p, s) for p, s in parts if s.name_of("number") and s.name_of("text")), None)
     if found is None or found[0] in reading.lengths:
         return
-    list_name, schema = found
+    list_name = found[0]
     lines = list(reading.unassigned_lines())
-    starts = _with_printed_numbers(_starts(lines), lines)
-    articles: list[tuple[int, list[tuple[int, str]]]] = []
+    chapters = _chapters(lines)
+    body = [(index, line) for index, line in lines if index not in chapters]
+    starts = _with_printed_numbers(_starts(body, chapters), body)
+    articles: list[_Article] = []
+    headings: dict[int, str] = {}
     for index, line in lines:
         if index in starts:
-            articles.append((starts[index][0], [(index, starts[index][1])]))
-        elif starts and _CHAPTER.fullmatch(line.text):
-            reading.dispositions[index] = (UNDERSTOOD, _("章节的标题"))
+            number, words = starts[index]
+            articles.append(_Article(number, label_before(line.text, words), headings, {index: words}))
+            headings = {}
+        elif index in chapters:
+            headings[index] = line.text
+        elif headings and index < max(starts, default=0):
+            headings[index] = line.text  # words that introduce a chapter
         elif articles:
-            articles[-1][1].append((index, line.text))
-    for row, (number, texts) in enumerate(articles):
-        title, text = _split_heading("\n".join(text for _index, text in texts if text))
-        for role, cell in {"number": str(number), "lead": title, "text": text}.items():
+            articles[-1].texts.update({**headings, index: line.text})
+            headings = {}
+    _put_articles(reading, list_name, articles)
+
+
+def _put_articles(reading: DocumentReading, list_name: str, articles: Sequence[_Article]) -> None:
+    schema, before, last = reading.item.parts[list_name], 0, 0
+    needs_title = any(field.role == "lead" and field.is_required for field in schema.fields)
+    titled = _split_titles(["\n".join(filter(None, one.texts.values())) for one in articles])
+    for row, (article, (title, text)) in enumerate(zip(articles, titled, strict=True)):
+        before = last if article.headings and article.number == 1 else before
+        last = before + article.number
+        cells = {
+            "number": str(last),
+            "label": "" if article.label in (usual_label(last), "·") else article.label,
+            "chapter": "\n".join(article.headings.values()),
+            "lead": title or (usual_label(article.number) if needs_title else ""),
+            "text": text,
+        }
+        for role, cell in cells.items():
             if name := schema.name_of(role):
                 reading.fields[field_name(list_name, row, name)] = cell
-        reading.notes += [
-            _(note).format(number=number) for words, note in _QUESTIONABLE if words.search(text)
-        ]
-        for index, words in texts:
-            reading.consumed_by.setdefault(index, []).append(list_name)
-            reading.note(index, list_name, _split_heading(words)[1].rstrip("：:"))
+        reading.notes += [_(note).format(number=last) for words, note in _QUESTIONABLE if words.search(text)]
+        for index, words in (article.headings | article.texts).items():
+            if index in article.texts or schema.name_of("chapter"):
+                reading.consumed_by.setdefault(index, []).append(list_name)
+                follows_title = title and index == min(article.texts)
+                reading.note(index, list_name, text.partition("\n")[0] if follows_title else words)
+            elif CHAPTER.fullmatch(words) or _BARE.fullmatch(words):
+                reading.dispositions[index] = (UNDERSTOOD, _("章节的标题，县里升级以后才能保留"))
+
+
+def _chapters(lines: Sequence[tuple[int, Paragraph]]) -> set[int]:
+    """Return the headings: 第一章, or else several bare lines, each before an article and like the first."""
+    if numbered := {index for index, line in lines if CHAPTER.fullmatch(line.text)}:
+        return numbered
+    styles = {
+        index: next((n for n, s in enumerate(STYLES) if s.match(line.text)), len(STYLES))
+        for index, line in lines
+    }
+    top = min(styles.values(), default=0)
+    openers = [
+        (index, line)
+        for (index, line), (after, _next) in pairwise(lines)
+        if styles[after] == top != styles[index]
+    ]
+    if not openers or any(styles[index] == top for index, _line in lines if index < openers[0][0]):
+        return set()
+    # A bare line after an article's title is its text.
+    unfinished = {
+        after
+        for (index, line), (after, _next) in pairwise(lines)
+        if styles[index] == top and _BARE.fullmatch(line.text)
+    }
+    first = openers[0][0]
+    bare = {
+        index for index, line in openers if _BARE.fullmatch(line.text) and styles[index] == styles[first]
+    } - unfinished
+    return bare if first in bare and len(bare) > 1 else set()
+
+
+def _split_titles(texts: Sequence[str]) -> list[tuple[str, str]]:
+    """Return each article's title and text. Words before a colon are titles only if all have some."""
+    run_in = [(match[1], match[2]) for text in texts if (match := _RUN_IN.fullmatch(text))]
+    matches = [_TITLED.fullmatch(text) for text in texts]
+    if len(run_in) == len(texts) > 1 and not any(matches):
+        return run_in
+    return [
+        (match[1] or match[2], match[3]) if match else ("", text)
+        for text, match in zip(texts, matches, strict=True)
+    ]
 
 
 def _with_printed_numbers(
@@ -85,7 +159,7 @@ def _with_printed_numbers(
     return {index: (printed[index], text) for index, (_number, text) in starts.items()}
 
 
-def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]]:
+def _starts(lines: Sequence[tuple[int, Paragraph]], chapters: Collection[int]) -> dict[int, tuple[int, str]]:
     """Return number and first words of each article, by block index."""
     lines = [(position, line) for position, line in lines if not line.cells]
     style = next((s for s in STYLES if any(s.fullmatch(line.text) for _index, line in lines)), None)
@@ -113,7 +187,6 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
         continues = numbers == list(range(len(listed) + 1, len(listed) + len(typed) + 1))
         texts = [(position, line.text.removeprefix(line.label).strip()) for position, line in listed]
         return {position: (n, text) for n, (position, text) in enumerate(texts + typed * continues, 1)}
-    chapters = [position for position, line in lines if _CHAPTER.fullmatch(line.text)]
     last, inner, before = 0, 0, -1
     for index, (position, match) in enumerate(matches):
         number = _parse_integer(match[1])
@@ -131,16 +204,3 @@ def _starts(lines: Sequence[tuple[int, Paragraph]]) -> dict[int, tuple[int, str]
 
 def _parse_integer(text: str) -> int:
     return int(text) if text.isdecimal() else int(read_sum(f"{text}元") or 0)
-
-
-def _split_heading(text: str) -> tuple[str, str]:
-    """Return the heading and text of an article; its first words stand in for a missing heading."""
-    match = _HEADED.fullmatch(text)
-    if match:
-        return match[1] or match[2], match[3]
-    first, *rest = text.split("\n", 1)
-    if rest and len(first) <= _HEADING_LENGTH and not re.search("[。；，]", first):
-        return first, rest[0]
-    first = _CLAUSE.split(text)[0][:_HEADING_LENGTH]
-    # Drop a date that was cut in half: 本村规民约自2026年12月10日起施行.
-    return (_HALF_DAY.sub("", first) if len(first) == _HEADING_LENGTH else first) or first, text

@@ -47,6 +47,7 @@ from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import amount, day, day_beside, month_day, month_of
 from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.rules.statute_view import StatuteView, statute_view
 from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
 from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
@@ -177,6 +178,7 @@ class PeriodView:
     later_meetings: tuple[ListLink, ...] = ()
     unchecked: str = ""
     election: ElectionView | None = None
+    rules: StatuteView | None = None
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -277,6 +279,7 @@ def period_view(
         later_meetings=_later_links(village_data, resource, MEETING),
         unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
         bill=bill,
+        rules=statute_view(village_data, resource),
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),

@@ -1,0 +1,111 @@
+"""Village rules are shown as adopted, and every page knows which edition is in force."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from generator._internal.site.answers.village_answers import item_lead
+from generator._internal.site.rules.editions import current_edition, home_fact
+from generator._internal.site.rules.statute_view import statute_view
+from tests.support.pages.answers import text_of
+from tests.support.pages.drawing import SmallCounty, draw, page_at
+
+TODAY = date(2026, 10, 20)
+
+
+def adopt(county: SmallCounty, articles: str, year: int = 2026, more: str = "") -> None:
+    county.put(
+        f"village_rules/{year}.yaml", f"名称: 村规民约\n通过日期: {year}-01-20\n{more}条款: {articles}\n"
+    )
+
+
+@pytest.mark.parametrize(
+    "articles",
+    [
+        "[第一章 总则, 第一条 守约。, 第二章 卫生, 第一条 扫路。, 第二条 拴狗。]",
+        "[{第一章 总则: [第一条 守约。]}, {第二章 卫生: [第一条 扫路。, 拴狗。]}]",
+        "{第一章 总则: {第一条: 守约。}, 第二章 卫生: {第一条: 扫路。, 第二条: 拴狗。}}",
+        "[{章: 第一章 总则, 条款: [守约。]}, {章: 第二章, 标题: 卫生, 条文: [第一条 扫路。, 拴狗。]}]",
+        "[{章: 第一章 总则, 内容: 守约。}, {章: 第二章 卫生, 条: 1, 内容: 扫路。}, 拴狗。]",
+    ],
+)
+def test_chapters_keep_their_own_numbers(county: SmallCounty, articles: str):
+    adopt(county, articles)
+
+    edition = current_edition(county.book(TODAY))
+
+    assert [(one.anchor, one.cited, *one.texts) for one in edition.articles] == [
+        ("a1", "第一章 总则 第一条", "守约。"),
+        ("a2", "第二章 卫生 第一条", "扫路。"),
+        ("a3", "第二章 卫生 第二条", "拴狗。"),
+    ]
+
+
+def test_a_number_twice_in_one_chapter_is_refused(county: SmallCounty):
+    adopt(county, "[第一章 总则, 第一条 守约。, 第一条 扫路。]")
+
+    assert county.book(TODAY).items["village_rules"][0].is_held_back
+
+
+def test_eighty_articles_keep_their_style_under_a_table_of_chapters(county: SmallCounty):
+    ten = ", ".join(f"{number}、扫路。" for number in range(1, 11))
+    adopt(county, "{" + ", ".join(f"第{number}章: [{ten}]" for number in range(1, 9)) + "}")
+
+    html = page_at(county.site(TODAY), "village_rules/2026/").content
+
+    assert html.count("扫路。") == 80 and 'id="a80"' in html
+    assert html.count("<span>10、</span>") == html.count('<li><a href="#a') == 8
+
+
+@pytest.mark.parametrize(
+    ("former", "marks", "gone_title", "gone"),
+    [
+        (", 原条: 1", ["", "有修改", "新增"], "删去的条文", [3]),
+        ("", ["", "新增或改写", "新增或改写"], "改写或删去的条文", [1, 3]),
+        (", 原条: 9", ["", "新增或改写", "新增或改写"], "改写或删去的条文", [1, 3]),
+    ],
+)
+def test_only_known_changes_are_claimed(county: SmallCounty, former, marks, gone_title, gone):
+    adopt(county, "[每月扫路。, 拴狗。, 不赌博。]", 2021)
+    adopt(county, f"[拴狗。, {{内容: 每周扫路。{former}}}, 防火。]")
+    book = county.book(TODAY)
+
+    view = statute_view(book, book.items["village_rules"][-1])
+
+    assert [one.mark for one in view.articles] == marks
+    assert (view.gone_title, [one.number for one in view.gone]) == (gone_title, gone)
+
+
+@pytest.mark.parametrize(("start", "year"), [("2026-10-20", 2026), ("2026-10-21", 2021)])
+def test_an_edition_is_replaced_on_the_day_the_next_takes_effect(county: SmallCounty, start: str, year: int):
+    adopt(county, "[扫路。]", 2021)
+    adopt(county, "[拴狗。]", more=f"施行日期: {start}\n")
+    book = county.book(TODAY)
+    site = draw(book)
+
+    assert home_fact(book)[0] == f"{year}年版，共1条"
+    for url in ("village_rules/", "topics/rules/", f"village_rules/{year}/"):
+        assert page_at(site, url).description.startswith(f"现行村规民约是{year}年版")
+    for url in ("village_rules/", "village_rules/2021/"):
+        assert ("已停用" in text_of(site, url)) == (year == 2026)
+
+
+def test_no_edition_is_called_current_while_a_later_is_held_back(county: SmallCounty):
+    adopt(county, "[扫路。]", 2021)
+    adopt(county, "[拴狗。]", more="施行日期: 不详\n")
+
+    lead = item_lead(county.book(TODAY), "village_rules")
+
+    assert "现行" not in lead.sentence and lead.remarks == ("另有2026年版，待更正。",)
+
+
+def test_a_countys_own_layout_still_shows_articles_and_warning(county: SmallCounty):
+    county.write("site_config/theme/items/village_rules.html.j2", '{% extends "layouts/_page.html.j2" %}')
+    adopt(county, "[扫路。]", 2021)
+    adopt(county, "[拴狗。]")
+
+    text = text_of(county.site(TODAY), "village_rules/2021/")
+
+    assert "扫路。" in text and "这是以前的版本" in text
