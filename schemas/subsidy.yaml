@@ -27,11 +27,11 @@ disclosure:
   answers:
     total:
       question: "{title}一共发了多少，按什么标准？"
-      asked: ["{title}一共发了多少钱", "{title}有多少人领"]
+      asked: ["{title}一共发了多少钱", "{title}有多少人领", "{title}发了没有", "{title}名单在哪看", "谁领了{title}", "{title}有没有我家"]
       counts: 笔
       say: "{title}名单共 {count}，合计 {金额:sum}。"
       also:
-        - {say: "名单上写的标准是每{单位} {标准:list}；什么条件能领，要看补贴的文件。"}
+        - {say: "名单上的标准是每{单位} {标准:list}。"}
       heading: "{title}合计"
       figure: "金额:sum"
   laws:

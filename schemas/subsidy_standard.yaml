@@ -57,5 +57,11 @@ disclosure:
         - {say: "要带：{带什么}。"}
         - {say: "可以问{咨询:list}。"}
       lines: {title: 对象和标准, by: 编号, label: "{对象}", figure: 标准, qualifiers: [{say: "每{单位}"}]}
+    from_age:
+      question: "{项目}多大岁数能领？"
+      asked: ["多少岁能领{项目}", "{项目}几岁开始领", "{项目}要满多少岁"]
+      each: 项目
+      having: 年龄起
+      say: "{项目}从 {年龄起:smallest}起发，每{单位} {标准:range}。"
   laws:
     limits: {rules: [{less: 年龄起, more: 年龄止}]}

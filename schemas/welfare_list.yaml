@@ -31,17 +31,17 @@ disclosure:
       question: 低保有几户，发了多少钱？
       asked: [低保一共有几户, 低保有几户, 村里有多少低保户, 低保多少钱, 低保有几户一个月多少钱, 低保新加了几户, 新增低保几户, 多少人领低保, 低保有多少人, 几户领低保]
       counts: 户
-      closed: 这是名单上各类救助合在一起的数，金额不一定是一个月的；公示期以外不再分类显示。
+      closed: 这是各类救助的合计。
       where: {类别: [低保]}
-      say: "这份名单上，低保有 {count}。"
+      say: "名单上低保有 {count}。"
       also:
         - {where: {类别: [低保]}, say: "保障 {保障人数:sum}。"}
-        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "其中按月发的，每户每月 {标准:range}。"}
+        - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "按月发的每户每月 {标准:range}，发 {数量:range}。"}
         - {where: {类别: [低保], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
-        - {where: {类别: [低保]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
-        - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
-        - {where: {类别: [特困供养]}, say: "另有特困供养 {count}。"}
-        - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}
+        - {where: {类别: [低保]}, say: "本次合计 {金额:sum}。"}
+        - {where: {类别: [低保]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。"}
+        - {where: {类别: [特困供养]}, say: "另有特困供养 {count}，{金额:sum}。"}
+        - {where: {类别: [临时救助]}, say: "另有临时救助 {count}，{金额:sum}。"}
       heading: 低保
       figure: count
     tekun:
@@ -49,15 +49,15 @@ disclosure:
       asked: [五保户一共有几户, 有多少五保户, 五保户有多少人]
       counts: 户
       where: {类别: [特困供养]}
-      say: "这份名单上，特困供养有 {count}。"
+      say: "名单上特困供养有 {count}。"
       also:
         - {where: {类别: [特困供养]}, say: "保障 {保障人数:sum}。"}
-        - {where: {类别: [特困供养], 单位: [月]}, having: 数量, say: "其中按月发的，每户每月 {标准:range}。"}
+        - {where: {类别: [特困供养], 单位: [月]}, having: 数量, say: "按月发的每户每月 {标准:range}，发 {数量:range}。"}
         - {where: {类别: [特困供养], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
-        - {where: {类别: [特困供养]}, say: "金额合计 {金额:sum}，不一定是一个月的。"}
-        - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。", none: "其中没有 {year} 年新纳入的。"}
-        - {where: {类别: [低保]}, say: "另有低保 {count}。"}
-        - {where: {类别: [临时救助]}, say: "另有临时救助 {count}。"}
+        - {where: {类别: [特困供养]}, say: "本次合计 {金额:sum}。"}
+        - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中 {year} 年新纳入 {count}。"}
+        - {where: {类别: [低保]}, say: "另有低保 {count}，{金额:sum}。"}
+        - {where: {类别: [临时救助]}, say: "另有临时救助 {count}，{金额:sum}。"}
       heading: 特困供养
       figure: count
     dibao_monthly:
@@ -66,20 +66,20 @@ disclosure:
       counts: 户
       where: {类别: [低保], 单位: [月]}
       having: 数量
-      say: "这份名单上，按月领低保的有 {count}，每户每月 {标准:range}。"
+      say: "名单上按月领低保的有 {count}，每户每月 {标准:range}。"
     tekun_monthly:
       question: 特困供养一个月多少钱？
       asked: [五保户一个月给多少钱, 五保户一个月发多少钱, 五保户一个月能领多少钱, 五保户一个月领多少钱]
       counts: 户
       where: {类别: [特困供养], 单位: [月]}
       having: 数量
-      say: "这份名单上，按月领特困供养的有 {count}，每户每月 {标准:range}。"
+      say: "名单上按月领特困供养的有 {count}，每户每月 {标准:range}。"
     linshi:
       question: 临时救助有几户，一共多少钱？
       asked: [临时救助一共给了多少钱, 临时救助有几户, 几户得了临时救助]
       counts: 户
       where: {类别: [临时救助]}
-      say: "这份名单上，临时救助 {count}，合计 {金额:sum}。"
+      say: "名单上临时救助 {count}，合计 {金额:sum}。"
       also:
         - {where: {类别: [临时救助], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
       heading: 临时救助合计

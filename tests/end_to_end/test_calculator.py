@@ -10,6 +10,7 @@ from playwright.sync_api import Browser, Page
 from tests.support.browser.axe import violations_of_whole
 
 SHARES, AGE, AREA = "我家有几份？", "多少周岁？", "有多少亩？"
+LAND = "哪一种地？"
 
 
 @pytest.fixture(scope="module")
@@ -80,7 +81,42 @@ def test_an_age_finds_its_band_with_both_ends_included(calculator: Page):
 
 def test_an_area_is_multiplied_exactly_and_a_rounded_sum_says_so(calculator: Page):
     # 2.3 × 15.75 is 36.225, which a float holds as 36.22499…
-    assert results(calculator, AREA, "2.3") == ["253 元", "约 36.23 元", "230 元", "138 元"]
+    calculator.get_by_label(LAND).select_option("公益林管护补助")
+    assert results(calculator, AREA, "2.3") == ["约 36.23 元"]
+    calculator.get_by_label(LAND).select_option("耕地地力保护补贴")
+    assert results(calculator, AREA, "2.3") == ["253 元"]
+
+
+def test_the_bill_has_one_total_and_counts_each_field_once(browser: Browser, address: str):
+    with browser.new_context(service_workers="block") as context:
+        page = context.new_page()
+        page.goto(f"{address}qingshi/entitlement/")
+        for label, typed in ((SHARES, "4"), (AGE, "85"), (AREA, "5")):
+            page.get_by_label(label).fill(typed)
+        total = page.locator("[data-bill] .big")
+        assert total.inner_text() == "1,350 元"  # 4 × 50 + 12 × 50 + 5 × 110
+
+        page.get_by_role("button", name="再加一块地").click()
+        page.get_by_label(LAND).last.select_option("公益林管护补助")
+        page.get_by_label(AREA).last.fill("3")
+        page.get_by_label(AGE).fill("68")
+        assert total.inner_text() == "797.25 元"
+        assert page.get_by_text("满80岁才能领").is_visible()
+
+
+def test_a_list_opens_with_its_rates_and_the_group_chosen_last_time(browser: Browser, address: str):
+    with browser.new_context(viewport={"width": 360, "height": 700}, service_workers="block") as context:
+        page = context.new_page()
+        page.goto(f"{address}qingshi/subsidy/2026Q3--elderly/")
+        page.locator("[data-group='三组']").click()
+        page.reload()
+        page.get_by_text("每季度末发到本人账户").wait_for()
+
+        assert page.locator(".payout dt").all_inner_texts() == ["80至89岁", "90至99岁"]
+        first = page.locator("tbody tr:visible").first
+        assert "三组" in first.text_content()
+        assert first.bounding_box()["y"] < 580
+        assert violations_of_whole(page) == []
 
 
 def test_an_area_is_read_in_mu_and_fen(calculator: Page):
@@ -98,7 +134,7 @@ def test_a_subsidy_s_condition_stands_before_its_figure(calculator: Page):
     results(calculator, AREA, "2")
     first = calculator.locator(".typed", has_text=AREA).locator("[role=status] p").first.text_content()
 
-    assert first.startswith("耕地地力保护补贴 · 承包耕地并实际耕种的农户 · 符合条件的话： 220 元")
+    assert first.startswith("耕地地力保护补贴 · 承包耕地并实际耕种的农户220 元")
 
 
 def test_typing_sends_nothing_and_the_result_is_accessible(calculator: Page):

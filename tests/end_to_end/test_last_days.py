@@ -112,7 +112,7 @@ def test_without_scripts_the_page_says_until_when_the_list_may_be_shown(browser:
         page = context.new_page()
         page.goto(address + LIST)
 
-        assert page.get_by_role("note").first.inner_text().startswith("公示到 2026 年 10 月 29 日为止")
+        assert page.get_by_role("note").first.inner_text().replace(" ", "").startswith("公示到2026年10月29日")
 
 
 @pytest.fixture(scope="module", params=["nginx", "caddy"])

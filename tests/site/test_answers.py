@@ -213,7 +213,7 @@ def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallC
 def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites):
     text = Parsed(page_at(sites["qingshi"], "welfare_list/2026-07-06/").content).text
 
-    assert "共 9 条" in text and "各类救助合在一起" in text
+    assert "共 9 条" in text and "各类救助的合计" in text
     assert "低保有" not in text and "户（人）" not in text
 
 

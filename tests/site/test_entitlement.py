@@ -138,7 +138,9 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
         page.add_script_tag(content=calculator_script().content.decode())
         for age in ("64", "66"):
             page.get_by_label("多少周岁？").fill(age)
-            said[age] = page.locator("[role=status] p").all_inner_texts()
+            said[age] = page.locator(".typed p").all_inner_texts()
+        total = page.locator("[data-bill] .big").inner_text()
 
     assert len(said["64"]) == 1 and "163" in said["64"][0]
     assert len(said["66"]) == 3 and "有 2 条标准都对得上，不要直接相加" in said["66"][0]
+    assert total == "—"

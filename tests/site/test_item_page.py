@@ -125,10 +125,10 @@ def test_a_category_says_that_a_later_table_is_held_back(county: SmallCounty):
     assert "1,000 元" in text and "2026年9月 财务收支待更正，这里是在它以前的情况" in text
 
 
-def test_a_category_says_nothing_of_what_a_list_of_persons_holds(sites):
+def test_a_category_tells_only_the_total_of_a_list_of_persons(sites):
     text = Parsed(page_at(sites["qingshi"], "topics/welfare/").content).text
 
-    assert "公示至 10 月 30 日" in text and "4,580" not in text and "5 户" not in text and "7,200" not in text
+    assert "公示至 10 月 30 日" in text and "4,580" not in text and "5 户" not in text and "7,200" in text
 
 
 def test_the_articles_of_the_rule_book_are_linked_by_their_titles_alone(books):

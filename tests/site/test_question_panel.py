@@ -120,7 +120,7 @@ def test_groups_of_a_list_of_persons_lead_to_their_first_rows(county: SmallCount
 
     assert found.values("data-group") == ["一组", "二组"]
     assert {"#n001", "#n002"} <= set(found.values("href"))
-    assert "二组2 条" in found.text
+    assert "二组小计 2 笔" in found.text
 
 
 def test_a_list_that_is_closed_has_no_groups(sites):

@@ -214,7 +214,7 @@ def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme
     said = closed_answer(book, replace(resource, slug="dibao"), book.closed[resource.path])
 
     assert "这份名单共" in said.with_details and "低保共" not in said.with_details
-    assert "各类救助合在一起" in said.in_short
+    assert "各类救助的合计" in said.in_short
 
 
 @pytest.mark.parametrize(

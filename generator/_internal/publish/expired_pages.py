@@ -50,7 +50,7 @@ from generator._internal.site.village.period.receipt_list import hidden_columns
 
 _ARTICLE = re.compile(r"(<article[^>]*>\s*(?:<h1[^>]*>.*?</h1>)?)(.*)(</article>)", re.DOTALL)
 _DESCRIPTION = re.compile(r'(<meta name="description" content=")[^"]*(")')
-_UNTIL = re.compile(r'<p class="fix until"[^>]*>[^<]*</p>\n')
+_UNTIL = re.compile(r'<p class="fix until"[^>]*>[^<]*</p>\n|<a [^>]* data-objection>.*?</a>')
 _SUBTITLE = re.compile(r'\s*<p class="sub"><span>.*?</p>\n', re.DOTALL)
 _QUESTION = re.compile(r"<span>[^<]*</span>")
 _SOURCE = re.compile(r'<p class="src">.*?</p>')

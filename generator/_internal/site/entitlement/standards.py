@@ -18,12 +18,20 @@ from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.time_spans import files_of
 from generator._internal.site.parts.facts import facts_of
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit
+from generator._internal.site.parts.number_text import (
+    YUAN,
+    day,
+    exact_amount,
+    in_unit,
+    plain_amount,
+    qualified,
+)
 from generator._internal.site.village_data import VillageData
 
 SHARES, AGE, AREA, LISTED = "shares", "age", "area", ""
 _Facts = tuple[tuple[str, str], ...]
 _NOTE = "备注"
+_ANY_AGE, _MONTHS = 999, 12
 _Record = Mapping[str, Any]
 
 
@@ -32,7 +40,8 @@ class RateView(NamedTuple):
 
     The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
     band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
-    ``limit`` stands before a result in place of ``who``, and quotes the rate's remark.
+    ``limit`` stands before a result in place of ``who``, and quotes the rate's remark. A rate by age
+    counts so many ``times`` in the bill; a list that pays ``per`` (50元/月) names it by its ``band``.
     """
 
     who: str
@@ -43,6 +52,9 @@ class RateView(NamedTuple):
     sum: str = ""
     yields: str = ""
     limit: str = ""
+    band: str = ""
+    per: str = ""
+    times: int = 1
 
 
 class SchemeView(NamedTuple):
@@ -77,6 +89,7 @@ class StandardsCard(NamedTuple):
     note: str = ""
     # What follows every result of a document: its day of payment.
     terms: str = ""
+    year: int = 0
 
 
 def standards_cards(
@@ -94,14 +107,19 @@ def standards_cards(
     warning = _other_year(resource, records, village_data.now("year").start)
     remarks = (*change_remarks(village_data, resource), warning, *remarks_on(village_data, [resource]))
     warning = next(filter(None, remarks), "")
-    own_name = document_name(village_data, resource)
+    own_name, year = document_name(village_data, resource), resource.period.start.year
+    # The first land is the one offered, so the schemes that villages list (farmland) come first.
+    usual = {
+        name for one in village_data.config.catalogue.versions.values() for name in one[-1].schemes.values()
+    }
+    records.sort(key=lambda record: record.get(table.schema.name_of("lead") or "") not in usual)
     for kind, (heading, label, wrong) in _wording(resource, rule, records, name, own_name).items():
         chosen = [record for record in records if _kind_of(resource, rule, record) == kind]
         if chosen:
             schemes = tuple(_schemes(resource, rule, chosen, kind))
             own_anchor, terms = f"{anchor}-{kind or 'other'}", _terms(resource, rule, chosen[0])
             yield StandardsCard(
-                own_anchor, kind, heading, label, wrong, warning, schemes, source, terms=terms
+                own_anchor, kind, heading, label, wrong, warning, schemes, source, terms=terms, year=year
             )
 
 
@@ -213,10 +231,24 @@ def _schemes(
             for row, own in zip(rows, facts, strict=True)
             for rate in _rates(resource, rule, row, kind)
         )
-        outside = _("{number} 周岁不在下面列出的年龄段里") if kind == AGE else ""
+        outside = _("{ages}才能领").format(ages=_ages(rule, rows)) if kind == AGE else ""
         several = _("有 {count} 条标准都对得上，不要直接相加；按哪一条算，要问村里。")
-        can_compete = kind in (AGE, AREA) and len(rates) > 1
+        can_compete = kind == AGE and len(rates) > 1
         yield SchemeView(title, rates, shared, outside, several if can_compete else "")
+
+
+def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
+    """Return the ages that ``rows`` cover; bands that touch are told as one."""
+    bands: list[list[int]] = []
+    ends = ((row.get(rule.age_from) or 0, row.get(rule.age_to)) for row in rows)
+    for first, last in sorted((first, _ANY_AGE if last is None else last) for first, last in ends):
+        if not bands or first > bands[-1][1] + 1:
+            bands.append([first, last])
+        bands[-1][1] = max(bands[-1][1], last)
+    return _("、").join(
+        (_("满{first}岁") if last == _ANY_AGE else _("{first}至{last}岁")).format(first=first, last=last)
+        for first, last in bands
+    )
 
 
 def _facts(resource: Resource, rule: EntitlementRule, record: _Record) -> _Facts:
@@ -249,10 +281,14 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
             ages = (record.get(column) for column in (rule.age_from, rule.age_to))
             band = "-".join("" if age is None else str(age) for age in ages)
             view = view._replace(value=f"{value:f}", ages=band, sum=_("{number} 周岁"), yields=figure)
+            short = f"{exact_amount(value).removesuffix('.00')}{translate_term(YUAN)}/{per}"
+            view = view._replace(band=_ages(rule, [record]), per=short)
+            if record[rule.per] == "月":
+                yearly = in_unit(plain_amount(value * _MONTHS), YUAN)
+                view = view._replace(times=_MONTHS, sum=_("领满12个月是 {figure}").format(figure=yearly))
         elif kind != LISTED:
             working = _("{number} {unit} × {figure}").format(number="{number}", unit=per, figure=money)
             view = view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))
         if kind in (AGE, AREA) and (note := record.get(_NOTE)):
-            limit = _("{who}（{note}），符合条件的话：") if who else _("{note}，符合条件的话：")
-            view = view._replace(limit=limit.format(who=who, note=note))
+            view = view._replace(limit=qualified(who, [note]))
         yield view

@@ -14,6 +14,7 @@ from generator._internal.site.answers.village_answers import item_lead, lead_ans
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.status_badges import Badge, Tone, badge_of
 from generator._internal.site.village.home_page import category_icon, obligation_line, resource_title
+from generator._internal.site.village.payment_lists import list_total
 from generator._internal.site.village_data import VillageData
 
 # Other items have the icon of their category.
@@ -85,7 +86,9 @@ def _row(
         answer = item_lead(village_data, item.name)
     if resource is not None and item.is_document and not resource.is_held_back:
         name = resource_title(resource)
-    # This page outlasts the display of a list of persons, so it says nothing of what one holds.
+    # This page outlasts the display of a list of persons, so it has only the total that stays public.
+    if resource is not None and (total := list_total(resource)):
+        name = _("{title}名单合计{total}").format(title=name, total=total)
     if answer is not None and (answer.name == ROWS or (item.is_private and answer.name != NIL)):
         answer = None
     is_usual = line.chip is not None and line.chip.tone is Tone.OK and (answer or not line.chip.due)

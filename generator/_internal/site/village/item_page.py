@@ -34,6 +34,7 @@ from generator._internal.site.rules.statute_view import statute_view
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.category_rows import category_rows
 from generator._internal.site.village.home_page import obligation_line
+from generator._internal.site.village.payment_lists import list_total
 from generator._internal.site.village.period.question_panel import AskingView, item_asking
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
@@ -165,18 +166,13 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
 
 
 def _line(village_data: VillageData, obligation: Obligation) -> ListLink:
-    """Return a record's line; lists of several events have no sum, so each says how many rows it has."""
+    """Return a record's line; that of a list of persons has its number of rows and its total."""
     line, resource = obligation_line(village_data, obligation), obligation.resource
-    if (
-        resource is None
-        or resource.is_held_back
-        or not resource.item.is_private
-        or resource.item.cadence != "event"
-    ):
+    if resource is None or resource.is_held_back or not resource.item.is_private:
         return line
     rows = totals_of_closed(resource).rows
     count = ngettext("{title}共 {count} 条", rows).format(title="", count=rows).strip()
-    return replace(line, note=_("，").join(filter(None, (line.note, count))))
+    return replace(line, note=_("，").join(filter(None, (line.note, count, list_total(resource)))))
 
 
 def _remarks(village_data: VillageData, item: DisclosureItem) -> Iterator[str]:

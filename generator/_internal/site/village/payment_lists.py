@@ -6,14 +6,18 @@ from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
 from typing import Any, NamedTuple
 
+from markupsafe import Markup
+
 from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.answers.answer_rows import has_doubtful_total
 from generator._internal.site.answers.time_spans import begun
+from generator._internal.site.entitlement.calculator import calculator_script
 from generator._internal.site.parts.number_text import YUAN, day_beside, exact_amount, in_unit
 from generator._internal.site.public_table import totals_of_closed
 from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.period.expired_list import until_notice
 from generator._internal.site.village_data import VillageData
 
 _MOST_RATES = 3
@@ -23,16 +27,19 @@ class PaymentsView(NamedTuple):
     """The head of a list: ``figures`` are its rates or its kinds of aid, as (label, number, unit).
 
     ``subtotals`` are (group, count, sum). ``last_day`` is "" unless the list is on display.
+    The ``script`` brings the terms of ``scheme`` in ``year`` from the county's page at ``standards_url``.
     """
 
     scheme: str
-    period: str
     year: int
     figures: tuple[tuple[str, str, str], ...]
     count: str
     total: str
     last_day: str
     subtotals: tuple[tuple[str, str, str], ...]
+    notice: Markup
+    standards_url: str
+    script: str
 
 
 def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView | None:
@@ -44,15 +51,18 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         (kind, _number(paid), translate_term(YUAN)) for kind, _rows, paid in _sums(table, "category")
     )
     groups = tuple((group, _count(rows), _yuan(paid)) for group, rows, paid in _sums(table, "group"))
+    county = village_data.superiors.county_url
     return PaymentsView(
         scheme=resource.subject,
-        period=resource.period.title,
         year=resource.period.start.year,
         figures=kinds or tuple(_rate_figures(table)),
         count=_count(len(table)),
         total=total,
         last_day=_last_day(village_data, resource),
         subtotals=groups if len(groups) > 1 else (),
+        notice=until_notice(village_data, resource),
+        standards_url=f"{county}entitlement/" if county and not kinds else "",
+        script=calculator_script().path,
     )
 
 
@@ -75,7 +85,8 @@ def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
         return None
     newest = max(lists, key=lambda one: (bool(_last_day(village_data, one)), one.period))
     table, total = village_data.tables.get(newest.path), list_total(newest)
-    fact = _("{title}合计{total}").format(title=newest.subject, total=total) if total else newest.subject
+    title = newest.as_part(newest.subject)
+    fact = _("{title}名单合计{total}").format(title=title, total=total) if total else title
     rates = _rates(table) if table is not None and not table.schema.name_of("category") else {}
     if len(rates) == 1:
         ((measure, paid),) = rates.items()
@@ -94,8 +105,8 @@ def names_with_working(table: Table) -> Mapping[str, list[str]]:
     cells = []
     for name, rate, quantity, measure in _cells(table, "person", "standard", "quantity", "measure"):
         unit = _("个月") if measure == "月" else translate_term(measure)
-        working = f"{_yuan(rate)}×{Decimal(quantity).normalize():f}{unit}" if quantity else ""
-        cells.append(f'{escape_html(name or "")} <small class="how">{escape_html(working)}</small>')
+        working = f"{_yuan(rate)}×{in_unit(_number(quantity), unit)}" if quantity else ""
+        cells.append(f'{escape_html(name or "")}<small data-how="{escape_html(working)}"></small>')
     return {person: cells}
 
 
@@ -135,7 +146,9 @@ def _rate_figures(table: Table) -> Iterator[tuple[str, str, str]]:
         if len(steps) > _MOST_RATES:
             yield _("标准"), f"{_number(steps[0])}–{_number(steps[-1])}", unit
         else:
-            yield from ((_("标准"), _number(step), unit) for step in steps)
+            yield from (
+                (_count(paid.count(step)) if steps[1:] else _("标准"), _number(step), unit) for step in steps
+            )
 
 
 def _count(rows: int) -> str:

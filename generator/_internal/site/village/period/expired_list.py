@@ -46,7 +46,7 @@ def lookup_sentence() -> str:
 
 
 def until_notice(village_data: VillageData, resource: Resource) -> Markup:
-    """Return the notice above a list on display: its last day, after which a script hides the list.
+    """Return the notice on a list on display: its last day, after which a script hides the list.
 
     It is empty for other tables, and for a list that looks the same after its display.
     """
@@ -62,7 +62,7 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
     ):
         return Markup("")
     end = obligation.display.end
-    until = _("公示到 {day}为止。过了这一天，请不要再看、再转发这份名单。").format(day=day(end))
+    until = _("公示到{day}，期满请勿转发。").format(day=day(end))
     over = _("公示期已满（到 {day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
         day=day(end)
     )

@@ -51,6 +51,7 @@ from generator._internal.site.rules.statute_view import StatuteView, statute_vie
 from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
 from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
+from generator._internal.site.village.payment_lists import PaymentsView, payments_view
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
 from generator._internal.site.village.period.election_result import ElectionRound, rounds_of
 from generator._internal.site.village.period.expired_list import closed_sentences, until_notice
@@ -169,6 +170,7 @@ class PeriodView:
     things: tuple[ListLink, ...] = ()
     is_updated: bool = False
     bill: MonthBill | None = None
+    payments: PaymentsView | None = None
     calculator: CalculatorView | None = None
     guides: tuple[GuideView, ...] = ()
     answer: Answer | None = None
@@ -202,7 +204,8 @@ def period_page(
     url = village_data.resource_url(resource)
     view = period_view(village_data, resource, published, is_stock=renderer.is_stock)
     content = renderer.content(renderer.template_for(resource.item), url, view=view)
-    content = f"{until_notice(village_data, resource)}{content}"
+    if (notice := until_notice(village_data, resource)) not in content:
+        content = f"{notice}{content}"
     title = view.title
     description = view.sentences[0] if view.sentences else f"{village_data.village.name} {title}"
     if (answer := page_lead(village_data, resource)) is not None:
@@ -280,6 +283,7 @@ def period_view(
         unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
         bill=bill,
         rules=statute_view(village_data, resource),
+        payments=payments_view(village_data, resource),
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),

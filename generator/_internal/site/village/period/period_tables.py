@@ -23,6 +23,7 @@ from generator._internal.site.parts.html_tables import (
 from generator._internal.site.parts.number_text import amount
 from generator._internal.site.renderer import relative_link_function
 from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village.payment_lists import names_with_working
 from generator._internal.site.village.period.receipt_list import (
     drawn_receipts,
     hidden_columns,
@@ -57,6 +58,7 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
     layout = layout_of(table.schema, hidden, folded=len(table) > max_unfolded)
     linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
     html_columns = {
+        **names_with_working(table),
         **linked,
         **_meeting_links(village_data, resource, table),
         **drawn_receipts(village_data, resource, table),

@@ -8,15 +8,15 @@
     return (words[message] || message).replace(/\{(\w+)\}/g, function (all, name) { return facts[name]; });
   }
 
-  function kept(value) { // a private window may refuse to remember
+  function kept(key, value) { // a private window may refuse to remember
     try {
-      if (value) localStorage.cunwuElder = value;
-      return localStorage.cunwuElder;
+      if (value !== undefined) localStorage[key] = value;
+      return localStorage[key];
     } catch (refused) { return ""; }
   }
 
   root.classList.add("js");
-  if (kept() === "yes") root.classList.add("elder");
+  if (kept("cunwuElder") === "yes") root.classList.add("elder");
 
   function elder(button) {
     function show(large) {
@@ -24,7 +24,7 @@
       return large;
     }
     button.addEventListener("click", function () {
-      kept(show(root.classList.toggle("elder")) ? "yes" : "no");
+      kept("cunwuElder", show(root.classList.toggle("elder")) ? "yes" : "no");
     });
     show(root.classList.contains("elder"));
   }
@@ -184,19 +184,28 @@
 
   // A list by group: the chosen group's rows alone, the whole list when it is chosen again.
   function groups(nav) {
+    var isRemembered = nav.hasAttribute("data-remembered");
     nav.addEventListener("click", function (event) {
       var link = event.target.closest("a");
       if (!link) return;
       event.preventDefault();
+      choose(link);
+    });
+    each("[data-group]", function (link) {
+      if (isRemembered && !location.hash && link.dataset.group === kept("cunwuGroup")) choose(link);
+    });
+    function choose(link) {
       var group = link.getAttribute("aria-current") ? "" : link.dataset.group;
+      if (isRemembered) kept("cunwuGroup", group);
       each("[data-group]", function (other) { other.removeAttribute("aria-current"); });
       if (group) link.setAttribute("aria-current", "true");
+      each("[data-subtotal]", function (line) { line.hidden = Boolean(group) && line.dataset.subtotal !== group; });
       each("table.rows tbody tr", function (row) {
         var cell = row.querySelector('[data-label="' + nav.dataset.groups + '"]');
         row.classList.toggle("other", Boolean(group && cell && cell.textContent !== group));
         if (group) row.hidden = false; // it may stand in a part that is not drawn yet
       });
-    });
+    }
   }
 
   // A ledger by size: the largest sum first, the days' order when it is pressed again.

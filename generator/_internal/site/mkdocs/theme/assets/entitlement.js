@@ -69,11 +69,10 @@
     return { text: (whole + "." + text.slice(end - 2, end)).replace(/\.00$/, ""), isExact: /^(50*)?$/.test(text.slice(end)) };
   }
 
-  function say(status, figure, words, condition) {
-    var line = status.appendChild(document.createElement("p"));
-    if (condition) line.textContent = condition.filter(Boolean).join(" · ") + " ";
-    if (figure) line.appendChild(document.createElement("b")).textContent = figure;
-    line.appendChild(document.createTextNode(words.filter(Boolean).join(" · ")));
+  function add(parent, tag, text) {
+    var child = parent.appendChild(document.createElement(tag));
+    child.textContent = text || "";
+    return child;
   }
 
   function holds(rate, number) {
@@ -81,46 +80,110 @@
     return Number(number) >= Number(ages[0]) && (!ages[1] || Number(number) <= Number(ages[1]));
   }
 
-  function calculate(card, typed) {
-    var status = card.querySelector("[role=status]"), number = numberOf(typed, card.dataset.typed);
-    status.textContent = "";
-    if (!number) return typed.trim() && say(status, "", [card.dataset.wrong]);
-    if (/[口人]/.test(typed)) return say(status, "", [card.dataset.persons]); // persons are not shares
-    all(card, "[data-scheme]").forEach(function (scheme) {
-      var rates = all(scheme, "[data-rate]").filter(function (rate) { return holds(rate, number); });
-      var name = scheme.dataset.scheme, outside = scheme.dataset.outside, several = scheme.dataset.several;
-      if (!rates.length && outside) say(status, "", [name, outside.replace("{number}", number)]);
-      if (rates.length > 1 && several) say(status, "", [name, several.replace("{count}", rates.length)]);
-      rates.forEach(function (rate) {
-        var data = rate.dataset, total = times(number, data.rate), figure = data.yields.replace("{total}", total.text);
-        if (!total.isExact && !data.ages) figure = card.dataset.about.replace("{figure}", figure);
-        var working = data.sum.replace("{number}", number), only = card.dataset["if"];
-        if (data.limit) say(status, figure, [" " + working], [name, data.limit.replace("{number}", number)]);
-        else if (only) say(status, figure, [" " + working], [name, data.who, only]); // the number typed does not prove a claim
-        else say(status, figure, [name, data.who, working]);
-      });
+  // What one number may be meant for. It counts once: a field is not a forest as well.
+  function choicesOf(card) {
+    var isAge = card.dataset.typed === "age";
+    return all(card, isAge ? "[data-scheme]" : "[data-rate]").map(function (part) {
+      var scheme = part.closest("[data-scheme]"), who = all(scheme, ".rate").length > 1 && part.dataset.who;
+      return { scheme: scheme.dataset, rates: isAge ? all(part, "[data-rate]") : [part], name: [scheme.dataset.scheme, who].filter(Boolean).join(" · ") };
     });
-    if (card.dataset.terms) say(status, "", [card.dataset.terms]);
   }
 
+  // Writes one line's result, and returns what it adds to the bill.
+  function calculate(card, choice, typed, status) {
+    var number = numberOf(typed, card.typed);
+    function say(words) { add(status, "p", words); }
+    status.textContent = "";
+    if (!typed.trim()) return;
+    if (!number) return say(card.wrong);
+    if (/[口人]/.test(typed)) return say(card.persons); // persons are not shares
+    if (!choice) return say(card.which);
+    var rates = choice.rates.filter(function (rate) { return holds(rate, number); });
+    if (!rates.length) return say(choice.name + " · " + choice.scheme.outside);
+    if (rates.length > 1) say(choice.scheme.several.replace("{count}", rates.length));
+    var totals = rates.map(function (rate) {
+      var data = rate.dataset, total = times(data.ages ? data.times || "1" : number, data.rate);
+      var figure = data.yields.replace("{total}", total.text), line = add(status, "p", [choice.scheme.scheme, data.limit || data.who].filter(Boolean).join(" · "));
+      add(line, "b", total.isExact || data.ages ? figure : card.about.replace("{figure}", figure));
+      line.append([data.sum.replace("{number}", number), card.terms].filter(Boolean).join(" · "));
+      return total;
+    });
+    return totals.length === 1 && totals[0];
+  }
+
+  function addUp() {
+    var totals = all(bill, ".typed").map(function (line) { return line.total; }).filter(Boolean), sum = bill.querySelector(".big");
+    var fen = totals.reduce(function (before, one) { return before + Number(times(one.text.replace(/,/g, ""), "100").text.replace(/,/g, "")); }, 0);
+    sum.textContent = totals.length ? sum.dataset.yields.replace("{total}", times(String(fen), "0.01").text) : "—";
+    sum.parentNode.classList.toggle("filled", totals.length > 0);
+  }
+
+  function ask(card, line) {
+    var blank = line.cloneNode(true), input = line.querySelector("input"), choices = choicesOf(card), select, more;
+    var isShares = card.dataset.typed === "shares";
+    if (isShares ? all(card, ".rate").length > 1 : choices.length > 1) {
+      select = add(add(line, "label", card.dataset.which), "select");
+      input.parentNode.before(select.parentNode);
+      if (isShares) choices.unshift(null); // nobody's group is guessed
+      choices.forEach(function (choice) { add(select, "option", choice && choice.name); });
+    }
+    line.oninput = line.onchange = function () {
+      line.total = calculate(card.dataset, choices[select ? select.selectedIndex : 0], input.value, line.querySelector("[role=status]"));
+      if (!line.closest("[data-bill]")) return;
+      addUp();
+      if (more || isShares || !line.total) return;
+      more = add(add(line, "div"), "button", card.dataset.more || "+");
+      more.className = "btn";
+      more.parentNode.className = "btns";
+      more.onclick = function () {
+        more.parentNode.remove();
+        line.after(blank);
+        ask(card, blank);
+        blank.querySelector("select, input").focus();
+      };
+    };
+    line.hidden = false;
+  }
+
+  // A standard that is outdated or changed is calculated beside its warning, outside the bill.
   function offer(within) {
     all(within, "[data-typed]").forEach(function (card) {
-      var input = card.querySelector("input");
-      input.addEventListener("input", function () { calculate(card, input.value); });
-      card.querySelector(".typed").hidden = false;
+      var line = card.querySelector(".typed");
+      ask(card, line);
+      if (!bill || card.querySelector(".held")) return;
+      line.prepend(card.querySelector("h2").cloneNode(true));
+      bill.firstElementChild.append(line);
+      bill.hidden = false;
     });
   }
 
-  // The county's page lies as deep as this one, so its links hold here. If it does not come, the link stays.
-  function bring(door) {
+  // If the county's page does not come, the link to it stays.
+  function bring(door, show) {
     fetch(door.querySelector("a").href).then(function (answer) { return answer.text(); }).then(function (text) {
       var standards = new DOMParser().parseFromString(text, "text/html").querySelector("[data-standards]");
-      if (!standards || !standards.children.length) return;
-      door.parentNode.replaceChild(standards, door);
-      offer(standards);
+      if (standards && standards.children.length) show(door, standards);
     }).catch(function () {});
   }
 
+  // The county's page lies as deep as this one, so its links hold here.
+  function showAll(door, standards) {
+    door.replaceWith(standards);
+    offer(standards);
+  }
+
+  // Beneath a list: the terms of its scheme in its year. A rate above is named by its ages if only one band has it.
+  function showScheme(door, standards) {
+    all(standards, '[data-year="' + door.dataset.year + '"] [data-scheme]').forEach(function (scheme) {
+      if (scheme.dataset.scheme === door.dataset.standardsOf && !scheme.parentNode.querySelector(".held")) door.lastChild.before(scheme);
+    });
+    all(document, ".payout dd").forEach(function (figure) {
+      var same = all(door, "[data-band]").filter(function (rate) { return rate.dataset.per === figure.textContent; });
+      if (same.length === 1) figure.previousSibling.textContent = same[0].dataset.band;
+    });
+  }
+
+  var bill = document.querySelector("[data-bill]");
   offer(document);
-  all(document, "[data-county]").forEach(bring);
+  all(document, "[data-county]").forEach(function (door) { bring(door, showAll); });
+  all(document, "[data-standards-of]").forEach(function (door) { bring(door, showScheme); });
 })();

@@ -104,7 +104,7 @@
       points.sentences = all("[data-sentence], .further li", card).concat(all("[data-result]", article)).map(words);
       points.told = points.sentences.concat(balanceOf(card));
       points.remarks = once(points.remarks.concat(all(".note", card).map(words)));
-      points.source = wordsIn(card, ".src");
+      points.source = wordsIn(isList ? article : card, ".src");
       points.linesTitle = own.title;
       points.lines = own.lines;
       if (big) {
