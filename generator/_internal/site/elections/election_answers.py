@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator._internal.checks.elections.quorum import BY_ELECTION
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.later_votes import later_votes
@@ -44,7 +44,7 @@ def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
     answer, fact = team_answer(village_data, team), outcome_of(team.votes[-1])
     if HEAD in team.offices or (len(team.holders) == 1 and len(team.votes) == 1):
         first = team.holders[0]
-        fact = _("{name}当选{post}").format(name=first["candidate"], post=translate_term(first["post"]))
+        fact = _("{name}当选{post}").format(name=first["candidate"], post=post_name(first["post"]))
     line = _term(village_data, team) if HEAD in team.offices else ""
     if village_data.items["election"][-1].is_held_back:
         line = _("后来的选举记录待更正")
@@ -60,18 +60,21 @@ def current_team(village_data: VillageData, item_name: str) -> Team | None:
     return team if team.votes[0].is_renewal else winners_of(votes[-1])
 
 
+def post_name(post: str) -> str:
+    """Return a post in the page's language; no schema lists those of the statute."""
+    return _(post) if post in (N_("主任"), N_("副主任"), N_("委员")) else post
+
+
 def outcome_of(vote: Vote) -> str:
     """Return how a vote ended, without names: search and group chats would keep that of a recall."""
     said = [
-        (_("罢免{post}通过") if row["has_won"] else _("罢免{post}未通过")).format(
-            post=translate_term(row["post"])
-        )
+        (_("罢免{post}通过") if row["has_won"] else _("罢免{post}未通过")).format(post=post_name(row["post"]))
         for row in vote.recalls
     ]
     if vote.candidates:
         count = len(winners_of(vote).holders)
         said.append(_("{count}人当选").format(count=count) if count else _("没有人当选"))
-    return _("，").join(said) or _("结果还没有公开")
+    return _("，").join(said) or _("得票还没有登记")
 
 
 def occasion_of(team: Team) -> str:
@@ -86,9 +89,7 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
     """Return the lead, which names everybody by office; what is too long for it goes into its details."""
     first, last = team.votes[0].resource, team.votes[-1].resource
     offices = [
-        _("{post}{names}").format(
-            post=translate_term(post), names=_("、").join(row["candidate"] for row in rows)
-        )
+        _("{post}{names}").format(post=post_name(post), names=_("、").join(row["candidate"] for row in rows))
         for post, rows in team.offices.items()
     ]
     wording, rest = _("{occasion}：{offices}。"), []
@@ -119,7 +120,7 @@ def standing_of(village_data: VillageData, team: Team) -> list[str]:
     if sum(lacking.values()) != team.size - len(team.holders):
         lacking = {"": team.size - len(team.holders)}
     said = [
-        _("{post}空缺{count}人").format(post=post and translate_term(post), count=count).strip()
+        _("{post}空缺{count}人").format(post=post_name(post), count=count).strip()
         for post, count in lacking.items()
         if count > 0 and first.candidates
     ]
@@ -147,7 +148,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     if term:
         yield answer("term", _("这一届任期到哪天？"), whole, *term)
     for row in whole.offices.get(HEAD, [])[:1]:
-        won = _("{name}当选{post}").format(name=row["candidate"], post=translate_term(HEAD))
+        won = _("{name}当选{post}").format(name=row["candidate"], post=post_name(HEAD))
         won = _("，").join((_dated_kind(row["vote"]), won))
         yield answer("head", _("谁是主任（据选举结果）？"), whole, won, *term)
     last = winners_of(votes[-1])
@@ -164,7 +165,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
 def _tallies(team: Team) -> Iterator[str]:
     for row in team.holders:
         vote = row["vote"]
-        text = _("{post}{candidate}得{votes}票").format(**row | {"post": translate_term(row["post"])})
+        text = _("{post}{candidate}得{votes}票").format(**row | {"post": post_name(row["post"])})
         later = [translate_term(row["round"])] if row["round"] != vote.rounds[0]["round"] else []
         yield qualified(text, later if vote.is_renewal else [_dated_kind(vote)])
 

@@ -11,7 +11,12 @@ from generator._internal.checks.elections.recalls import ARTICLES
 from generator._internal.config.catalogue.statutes import Statutes
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.resource import Resource
-from generator._internal.site.elections.election_answers import current_team, occasion_of, standing_of
+from generator._internal.site.elections.election_answers import (
+    current_team,
+    occasion_of,
+    post_name,
+    standing_of,
+)
 from generator._internal.site.elections.office_holders import Team, Vote, vote_of, winners_of
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day_beside
@@ -80,7 +85,7 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
     if vote is None:
         return None
     offices = [
-        (translate_term(post), vote.seats.get(post, 0), list(_races(law, vote, post)), "")
+        (post_name(post), vote.seats.get(post, 0), list(_races(law, vote, post)), "")
         for post in dict.fromkeys(row["post"] for row in vote.candidates)
     ]
     return ElectionView(
@@ -94,9 +99,7 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
 
 
 def _card(village_data: VillageData, team: Team) -> TeamCard:
-    holders = [
-        (translate_term(post), row["candidate"]) for post, rows in team.offices.items() for row in rows
-    ]
+    holders = [(post_name(post), row["candidate"]) for post, rows in team.offices.items() for row in rows]
     return TeamCard(occasion_of(team), holders, standing_of(village_data, team))
 
 
@@ -127,7 +130,9 @@ def _races(law: Statutes, vote: Vote, post: str) -> Iterator[Race]:
 
 def _race(law: Statutes, keys: tuple[str, ...], count: Row, bars: list[tuple[str, int, str, bool]]) -> Race:
     whole, rule = count["voted"], _("{whole}人投票，得票要{share}。")
-    if not count.get("is_first", True):
+    if "yes" in count:
+        rule = _("{whole}人投票，同意票要{share}。")
+    elif not count["is_first"]:
         whole, rule = count["returned"], _("收回选票{whole}张，得票要{share}，票多的当选。")
     demands = [
         (votes_required(article, whole), rule.format(whole=whole, share=share_words(article)))
@@ -139,14 +144,14 @@ def _race(law: Statutes, keys: tuple[str, ...], count: Row, bars: list[tuple[str
 def _recalls(law: Statutes, vote: Vote) -> Iterator[tuple[str, int, list[Race], str]]:
     keys = ARTICLES.get(vote.resource.village.kind, {}).get("passed", ())
     for row in vote.recalls:
-        agreed = (_("同意罢免"), row["yes"], translate_term(row["outcome"]), row["has_won"])
+        agreed = (_("同意罢免"), row["yes"], "", row["has_won"])
         race = _race(law, keys, row, [agreed, (_("反对罢免"), row["no"], "", False)])
         after = _("职务终止，空出的位置可以补选") if row["has_won"] else _("本人继续任职")
-        title = _("罢免{post}{name}").format(post=translate_term(row["post"]), name=row["candidate"])
+        title = _("罢免{post}{name}").format(post=post_name(row["post"]), name=row["candidate"])
         yield (
             title,
             0,
-            [race._replace(title=after)],
+            [race._replace(title=_("，").join((translate_term(row["outcome"]), after)))],
             _("{text}。").format(text=petition_of(vote.resource, law, row)),
         )
 
