@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from generator._internal.desk.web.board.group_message import group_message
 from generator._internal.site.answers.village_answers import item_lead
 from generator._internal.site.rules.editions import current_edition, home_fact
 from generator._internal.site.rules.statute_view import statute_view
@@ -90,6 +91,15 @@ def test_an_edition_is_replaced_on_the_day_the_next_takes_effect(county: SmallCo
         assert page_at(site, url).description.startswith(f"现行村规民约是{year}年版")
     for url in ("village_rules/", "village_rules/2021/"):
         assert ("已停用" in text_of(site, url)) == (year == 2026)
+
+
+def test_the_desks_message_quotes_the_first_three_articles(county: SmallCounty):
+    adopt(county, "[扫路。, 拴狗。, 防火。, 敬老。]")
+    book = county.book(TODAY)
+
+    text = group_message(book, book.items["village_rules"][0], "").text
+
+    assert "第一条\n扫路。" in text and "防火。" in text and "敬老。" not in text
 
 
 def test_no_edition_is_called_current_while_a_later_is_held_back(county: SmallCounty):

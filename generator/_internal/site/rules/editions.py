@@ -97,7 +97,11 @@ def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
         end=resource.period.end,
         source=source_of(village_data, resource),
         url=village_data.resource_url(resource),
-    ).noting(() if edition.replaced_by else _remarks(village_data, edition))
+    ).noting(
+        ()
+        if edition.replaced_by
+        else (*_remarks(village_data, edition), edition_note(village_data, resource))
+    )
 
 
 def _has_begun(village_data: VillageData, resource: Resource) -> bool:

@@ -34,6 +34,13 @@ class StatuteView(NamedTuple):
     articles: tuple[MarkedArticle, ...]
     gone_title: str
     gone: tuple[Article, ...]
+    shared_count: int = 3
+
+    @property
+    def shared(self) -> tuple[str, ...]:
+        """Return the lines of the first articles, which go into the picture and the shared text."""
+        first = (one.article for one in self.articles[: self.shared_count])
+        return tuple(line for one in first for line in (f"{one.label} {one.title}".strip(), *one.texts))
 
     @property
     def contents(self) -> list[tuple[str, str, str]]:

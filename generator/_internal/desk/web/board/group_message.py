@@ -57,11 +57,12 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     view, place = period_view(data, resource, publish_resource(data, resource)), data.village.name
     title, bill = view.title if place in view.title else f"{place} {view.title}", view.bill
     answer = bill.answer if bill else view.answer
-    text = "" if resource.item.is_private or any(map(names_somebody, view.texts)) else "\n".join(view.texts)
+    texts = view.rules.shared if view.rules else view.texts
+    text = "" if resource.item.is_private or any(map(names_somebody, texts)) else "\n".join(texts)
     lines_title, lines = _lines(resource, answer, bill)
-    sentences, source = view.sentences[:1], answer.source if answer else ""
+    sentences, source = view.sentences[:1], answer.source if answer and not view.rules else ""
     sentences += answer.details if answer else ()
-    remarks = list(filter(None, (view.remark, *(answer.remarks if answer else ()))))
+    remarks = list(filter(None, ("" if view.rules else view.remark, *(answer.remarks if answer else ()))))
     if answer is not None and text.rstrip("。") in answer.with_details:
         text = ""
     balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""
