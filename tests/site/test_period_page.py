@@ -166,7 +166,7 @@ def test_a_document_is_called_by_its_own_name(sites):
 def test_a_rule_that_was_replaced_says_so_and_the_one_in_force_does_not(sites):
     old, new = (page(sites, "qingshi", f"village_rules/{year}/") for year in (2021, 2026))
 
-    assert "已停用，由2026年版取代" in old.text
+    assert "已停用，请看2026年版" in old.text
     assert "已停用" not in new.text
 
 

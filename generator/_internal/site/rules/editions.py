@@ -79,7 +79,7 @@ def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
     asked = next((rule.asked for rule in item.answers if rule.name == _LEAD), ())
     if edition.replaced_by:
         question, asked = _("以前的版本"), ()
-        sentence = _("{edition}{rules}已停用，由{newer}取代。").format(
+        sentence = _("{edition}{rules}已停用，请看{newer}。").format(
             edition=edition_name(resource), rules=rules, newer=edition_name(edition.replaced_by)
         )
     else:
