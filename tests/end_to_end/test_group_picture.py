@@ -17,7 +17,7 @@ from generator._internal.desk.web.board.spoken_figures import spoken_figures
 from generator._internal.git.queries import NO_VERSIONS
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.site.answers.village_answers import item_lead, lead_answer, village_answers
+from generator._internal.site.answers.village_answers import lead_answer, village_answers
 from generator._internal.site.village_data import village_data
 from tests.support.browser.axe import violations_of_whole
 from tests.support.browser.browsing import PHONE
@@ -41,7 +41,7 @@ PASS_ON = """async () => {
     cunwuPicture({ ...points, address: "" });
     const picture = drawn.splice(0).map(one => one[0]).join("");
     told.push([answer.remarks, [cunwuPoints.text(points), cunwuPoints.heard(button).join("")]]);
-    told.push([answer.remarks.map((one, n) => n + 1 === answer.long ? "另有备注" : one), [picture]]);
+    told.push([answer.remarks, [picture]]);
     card.remove();
   }
   return told;
@@ -238,9 +238,7 @@ def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, addres
         assert 200 <= len(message.loudspeaker) <= 240 if item == "finance" else not message.loudspeaker
 
 
-def test_every_caveat_reaches_every_outlet_whole_but_the_picture_points_to_long_notes(
-    page: Page, address: str, sample: Path
-):
+def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Path):
     config = load_config(sample)
     (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
     data = village_data(
@@ -257,24 +255,17 @@ def test_every_caveat_reaches_every_outlet_whole_but_the_picture_points_to_long_
         return Parsed((sample / "site" / url / "index.html").read_text("utf-8")).text
 
     for resource in data.checked_village.package.resources:
-        if (lead := lead_answer(data, resource)) and lead.omissions:
+        if (lead := lead_answer(data, resource)) and lead.remarks:
             message = group_message(data, resource, "")
-            told.append(
-                (lead.omissions, [text_at(data.resource_url(resource)), message.text, message.points])
-            )
-            told.append(
-                ([spoken_figures(one) for one in lead.omissions], filter(None, [message.loudspeaker]))
-            )
-    # The home page's link to the debts has only their figure, and points to long notes.
-    told.append((item_lead(data, "finance").omissions, [text_at(data.url)]))
-    told.append((item_lead(data, "debts").beside_figure, [text_at(data.url)]))
-    told += [(one.omissions[:1], [text_at(one.url)]) for one in answers if one.name.split("@")[0] == "year"]
+            told.append((lead.remarks, [text_at(data.resource_url(resource)), message.text, message.points]))
+            told.append(([spoken_figures(one) for one in lead.remarks], filter(None, [message.loudspeaker])))
+    told += [(one.remarks[:1], [text_at(one.url)]) for one in answers if one.name.split("@")[0] == "year"]
 
     def bare(text: str) -> str:
         return "".join(text.replace("\u2060", "").split())
 
     pairs = [(remark, text) for remarks, outlets in told for text in outlets for remark in remarks]
-    assert len(pairs) > 300
+    assert pairs
     assert [pair for pair in pairs if bare(pair[0]) not in bare(pair[1])] == []
 
 

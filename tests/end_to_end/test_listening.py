@@ -101,10 +101,4 @@ def test_a_dividend_is_heard_with_its_day_and_remark(page: Page, address: str):
     assert "不发现金" in "".join(heard(page))
 
     page.get_by_label("我家有几份？").fill("4")
-    assert "10月25日起发放。另有说明，请看原文。" in "".join(heard(page)).partition("二百元")[2]
-
-
-def test_the_home_page_is_heard_with_its_pointer_to_a_remark(page: Page, address: str):
-    page.goto(address + "qingshi/")
-
-    assert "每份五十元，有说明" in "".join(heard(page))
+    assert "10月25日起发放。" in "".join(heard(page)).partition("二百元")[2]

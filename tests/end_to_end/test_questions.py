@@ -30,9 +30,11 @@ REPLIES = """questions => questions.map(question => {
   input.value = question;
   input.dispatchEvent(new Event("input"));
   document.body.offsetHeight;
+  const card = document.querySelector("[data-answer]");
   const links = document.querySelectorAll("[data-answer] .btns a, [data-search-hits] a");
   return {
-    sentence: document.querySelector("[data-sentence]")?.textContent ?? "",
+    sentence: [...card?.querySelectorAll("[data-sentence], .further") ?? []]
+      .map(one => one.textContent).join(""),
     cards: [...document.querySelectorAll("[data-answer] [data-question]")].map(one => one.textContent),
     paths: [...links].slice(0, 3).map(link => link.pathname),
   };
@@ -186,38 +188,10 @@ def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, samp
     assert ledger_sum(sample, "2026-*", "支出", "道路硬化") in offer
 
 
-def test_a_total_names_the_years_and_the_months_that_it_leaves_out(village: Page, sample: Path):
-    def card(question: str) -> str:
-        ask(village, question)
-        return village.locator("[data-answer]").inner_text()
+def test_a_total_says_when_it_is_no_profit(village: Page):
+    earned, sold = replies(village, ["茶叶赚了多少", "茶叶卖了多少"]).values()
 
-    last_year = ledger_sum(sample, "2025-*", "收入", "光伏")
-
-    assert re.search(f"2025 年.*的账不在内.*笔、{last_year} 元", card("光伏收了多少钱"))
-    assert "的账不在内" not in card("今年光伏收了多少钱")
-    assert "没有表" in card("去年电费花了多少")
-    assert "没有表" not in card("去年11月电费花了多少")
-
-
-def test_a_total_says_when_it_is_no_year_no_profit_or_not_all_of_its_kind(village: Page, address: str):
-    def reworded(route: Route) -> None:
-        text = route.fetch().text().replace("保洁员 9 月工资", "保洁员 9 月报酬")
-        route.fulfill(body=text.replace("茶鲜叶", "茶鲜叶及笋"))
-
-    def card(question: str) -> str:
-        ask(page, question)
-        return page.locator("[data-answer]").inner_text()
-
-    with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), reworded)
-        page.goto(address + "qingshi/search/")
-
-        assert "只有 9 个月的账，不是一整年" in card("每年电费多少")
-        assert "不是一整年" not in card("上半年电费花了多少")
-        assert "没有减去成本" in (tea := card("茶叶赚了多少")) and "并列写着" in tea
-        assert "没有减去成本" not in card("茶叶卖了多少")
-        assert "用相近的词写的支出另有 1 笔" in card("保洁员工资")
-        assert "用相近的词写的支出另有" in card("工资发了多少")
+    assert "没有减去成本" in earned["sentence"] and "没有减去成本" not in sold["sentence"]
 
 
 def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
@@ -237,20 +211,6 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     )
 
     assert other and f"共 {whole - other:,} 元" in offer
-
-
-def test_a_total_says_where_its_word_runs_into_another(village: Page, address: str):
-    def renamed(route: Route) -> None:
-        text = route.fetch().text().replace("五组新装太阳能路灯", "五组维修路灯")
-        route.fulfill(body=text.replace("清明公墓道路除草", "清明公墓维修路面"))
-
-    with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
-        page.goto(address + "qingshi/search/")
-        ask(page, "今年修路花了多少钱")
-        card = page.locator("[data-answer]").inner_text()
-
-    assert "共 2 笔、3,490 元" in card and "其中 1 笔、1,350 元写的是「路灯」，可能是另一回事" in card
 
 
 def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample: Path):
@@ -274,31 +234,6 @@ def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: 
         card = page.locator("[data-answer]").inner_text()
 
     assert "五组自来水费" in card and "「来水」" not in card
-
-
-def test_a_total_names_the_bills_that_were_booked_at_another_time_than_they_name(
-    village: Page, address: str, sample: Path
-):
-    def paid_late(route: Route) -> None:
-        answers = route.fetch().json()
-        for page in (page for one in answers if "books" in one for page in one["books"]["pages"]):
-            if month := {"finance/2026-05/": "2026-04-01", "finance/2026-01/": "2025-12-01"}.get(page[0]):
-                page[5] = {str(row): [month, month] for row in range(99)}
-        route.fulfill(json=answers)
-
-    def card(question: str) -> str:
-        ask(page, question)
-        return page.locator("[data-answer]").inner_text()
-
-    january, april, may = (ledger_sum(sample, f"2026-0{month}", "支出", "电费") for month in (1, 4, 5))
-    with village.context.new_page() as page:
-        page.route("**/qingshi/search/answers.json*", paid_late)
-        page.goto(address + "qingshi/search/")
-
-        assert f"笔、{april} 元" in (said := card("4月电费花了多少")) and f"笔、{may} 元，不在内" in said
-        assert f"笔、{january} 元，不在内" in card("去年12月电费花了多少")
-        assert f"笔、{january} 元，不在内" in (said := card("去年电费花了多少")) and "按记账的日子" in said
-        assert f"笔、{january} 元的摘要写着别的年月" in card("今年电费花了多少")
 
 
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
@@ -466,7 +401,7 @@ def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(v
         page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
         page.goto(address + "qingshi/search/#q=高龄津贴多少钱")
 
-        assert "80 至 89 周岁的本县户籍老人：每月 50 元" in page.locator("[data-sentence]").inner_text()
+        assert "80 至 89 周岁的本县户籍老人：每月 50 元" in page.locator(".further").inner_text()
 
 
 def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(

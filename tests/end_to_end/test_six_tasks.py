@@ -140,7 +140,9 @@ def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(
     assert "甲氏青松（421 票）" in text and "当选至少要 352 票" in text
 
 
-@pytest.mark.parametrize(("word", "rule"), [("结婚", "少办酒席"), ("养猪", "圈养"), ("垃圾", "垃圾分成可烂")])
+@pytest.mark.parametrize(
+    ("word", "rule"), [("新事新办", "少办酒席"), ("牲畜管护", "圈养"), ("清洁庭院", "垃圾分成可烂")]
+)
 def test_a_reader_finds_what_the_village_s_rules_say_of_weddings_pigs_and_rubbish(
     villager: Villager, word: str, rule: str
 ):
@@ -155,16 +157,16 @@ def test_a_reader_finds_how_the_road_stands(villager: Villager):
     villager.open_topic("工程与建设")
     page = villager.page
     villager.tap(page.get_by_role("link", name=re.compile("^三组道路硬化")).first)
-    text = villager.read(page.locator("article > p").first, page.locator("[data-sentence]"))
+    text = villager.read(page.locator("article > p").first, page.locator(".say"))
 
-    for told in ("施工中", "还差 86 米路肩", "合同价 126,000 元", "已付 100,200 元"):
+    for told in ("施工中", "还差 86 米路肩", "合同价的 79.5%", "已付 100,200 元"):
         assert told in text
 
 
 def test_a_reader_finds_that_breaking_a_rule_is_not_fined(villager: Villager):
     villager.is_timed = False
     villager.open_topic("村规民约")
-    villager.tap(villager.page.get_by_role("link", name="罚钱"))
+    villager.tap(villager.page.get_by_role("link", name="怎样遵守"))
 
     assert "不罚款" in villager.read(villager.page.locator("h3:target + p"))
 
@@ -184,7 +186,10 @@ def test_a_reader_finds_the_large_payments_and_what_may_be_hospitality(villager:
     villager.tap(villager.page.get_by_role("link", name="大额支出和招待费"))
     text = villager.read(villager.page.locator("#large > .sub"), villager.page.locator("#large > .note"))
 
-    assert "满 1 万元的支出有 4 笔" in text and "640" in text
+    assert "1 万元以上的支出有 4 笔" in text
+    villager.page.get_by_role("link", name="查一查").click()  # the search is a task of its own
+    villager.page.wait_for_url("**/payments/#guests")
+    assert "640.00" in villager.page.locator(".paid a:visible").first.inner_text()
 
 
 def test_a_reader_finds_what_last_year_s_books_have(villager: Villager):

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.portal.township_page import book_lines, newest_books
 from generator._internal.site.village.poster_page import poster_view
 from tests.support.pages.answers import answers, text_of
-from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.drawing import SmallCounty, open_village
 from tests.support.pages.stated import entries
 
 ROWS = ("租金,租赁收入,3000,", "信用社,借入款,50000,", "医保,代收代付,,20000", "纸,办公费,,200")
@@ -62,3 +63,9 @@ def test_of_two_like_payments_only_a_voucher_says_which_was_taken_back(county, u
     large = answers(county, "finance")["large"]
 
     assert ([line.label for line in large.lines], large.details) == (labels, details)
+
+
+def test_a_quarter_s_statement_says_how_much_of_its_total_only_passed(config):
+    lead = item_answers(open_village(config, "fengxiang"), "finance_summary")[0]
+
+    assert "其中借入款、代收代付、押金 7,360 元，不是挣的。" in lead.details

@@ -96,3 +96,11 @@ def test_a_replaced_edition_does_not_answer_what_holds_now(sites):
 
 def test_no_answer_of_the_sample_has_more_than_one_note(books):
     assert {len(answer.remarks) for book in books.values() for answer in village_answers(book)} == {0, 1}
+
+
+def test_a_deferral_of_less_than_is_owed_says_so(county: SmallCounty):
+    county.put("debts/2026Q3.csv", DEBTS + "Z01,村集体,应收款,砖厂,租金,0,900,0,900,2026-03-31,\n")
+    decision = "事项: 旧欠, 结果: 缓交, 关联: 往来 Z01, 金额: 400, 期限: 2026-12-31"
+    meeting(county, "2026-07-01", f"决定: [{{{decision}}}]")
+
+    assert "一部分缓到" in answers(county, "debts")["due"].lines[0].label

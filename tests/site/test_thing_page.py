@@ -52,7 +52,7 @@ def test_a_road_is_traced_from_the_vote_to_the_last_payment(sites: dict[str, Sit
 
     assert "已付 100,200 元，是合同价的 79.5%" in text_of(page.content)
     assert events(page) == [
-        "2026 年 3 月 28 日 开会决定 村民代表会议",
+        "2026 年 3 月 28 日 开会决定 硬化三组道路：同意，金额 132,000 元",
         "6 月 2 日 收三组道路硬化一事一议财政奖补 60,000 元",
         "6 月 3 日 开标 各家报价 4 家",
         "6 月 22 日 开工",

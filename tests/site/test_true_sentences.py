@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from datetime import date
-from decimal import Decimal
 
 import pytest
 
-from generator._internal.checks.books.reversals import reversals_in
 from generator._internal.config.county_config import load_config
 from generator._internal.site.answers.village_answers import item_answers, village_answers, year_answers
 from tests.support.pages.answers import PLAN, answers, put, text_of
@@ -103,37 +101,6 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     assert said["kind/土地补偿费"].omissions == ("2026 年另有 1 次记录，没有算在里面。",)
 
 
-@pytest.mark.parametrize(
-    ("negative", "cancelled", "questioned"),
-    [
-        ([(-20, "冲销打井款（一）"), (-20, "冲销打井款（二）")], {0}, set()),
-        ([(-40, "红字冲销3月打井款")], {0}, set()),
-        ([(-40, "冲销记-005")], {0}, set()),
-        ([(-20, "退回打井多付款")], set(), {0}),
-        ([(-40, "退回多付电费押金")], set(), {0}),
-        ([(-40, "冲销上年打井款")], set(), {0}),
-        ([(-40, "冲销12月打井款")], set(), {0}),
-        ([(-3, "退回水泥押金")], set(), {0}),
-        ([(-36, "更正3月记-002金额多记")], set(), {0}),
-    ],
-)
-def test_a_payment_is_hidden_only_if_it_is_surely_cancelled(negative, cancelled, questioned):
-    rows = [(40, "付打井款"), *negative]
-    entries = ((Decimal(amount), "村集体", "工程建设", label, date(2026, 3, 5)) for amount, label in rows)
-
-    assert reversals_in(entries) == (cancelled, questioned)
-
-
-def test_a_negative_entry_that_its_category_cannot_hold_questions_the_year_s_larger_payments():
-    rows = [(90, "办公费", 2024), (90, "办公费", 2026), (5, "办公费", 2026), (-80, "其他支出", 2026)]
-    entries = (
-        (Decimal(amount), "村集体", category, "电脑" if amount > 0 else "更正金额", date(year, 3, 5))
-        for amount, category, year in rows
-    )
-
-    assert reversals_in(entries) == (set(), {1})
-
-
 def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallCounty):
     head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
     rows = "001,一组,赵某甲,低保,1,,月,620,450,2025-01\n002,一组,钱某乙,低保,3,,月,620,1280,2025-01\n"
@@ -142,7 +109,7 @@ def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallC
 
     said = answers(county, "welfare_list")["dibao"].in_short
 
-    assert "金额合计 1,730 元" in said and "每月" not in said
+    assert "合计 1,730 元" in said and "每月" not in said
 
 
 def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):

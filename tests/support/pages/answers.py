@@ -16,7 +16,8 @@ PLAN = (ROOT / "content/qingxi/qingshi/distribution/2025.yaml").read_text("utf-8
 def put(county: SmallCounty, path: str, *rows: str) -> None:
     """Write a table under the sample's heading."""
     sample = min((ROOT / "content/qingxi/qingshi" / path).parent.glob("*.csv"))
-    county.put(f"{path}.csv", "\n".join((sample.read_text("utf-8-sig").splitlines()[0], *rows, "")))
+    heading = sample.read_text("utf-8-sig").splitlines()[0].replace(",不经村账", "")
+    county.put(f"{path}.csv", "\n".join((heading, *rows, "")))
 
 
 def answers(county: SmallCounty, item: str):

@@ -23,7 +23,7 @@ from generator._internal.site.answers.ledger_payments import (
 )
 from generator._internal.site.answers.remarks.caveats import is_complete
 from generator._internal.site.ledger_summary import SIDES
-from generator._internal.site.parts.number_text import join_sentences
+from generator._internal.site.parts.number_text import YUAN, in_unit, join_sentences, plain_amount
 from generator._internal.site.parts.pagination import part_url
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.templating.escaping import escape_html
@@ -106,7 +106,9 @@ class YearPayments:
         if not large:
             return _("没有满 1 万元的支出。")
         text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large)).format(
-            size=_("1 万元"), count=len(large), amount=yuan(sum((one.amount for one in large), ZERO))
+            size=_("1 万元"),
+            count=len(large),
+            amount=in_unit(plain_amount(sum((one.amount for one in large), ZERO)), YUAN),
         )
         return reduce(join_sentences, refunds_among(large), text)
 

@@ -21,7 +21,6 @@ from generator._internal.site.answers.declared.rule_sentences import RuleSentenc
 from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.figures import Figure, Rows, figure_of, number
 from generator._internal.site.answers.group_rates import as_average
-from generator._internal.site.answers.longer_lists import shortness_remark
 from generator._internal.site.answers.post_names import plain_name
 from generator._internal.site.answers.remainders import due_phrases
 from generator._internal.site.answers.remarks.caveats import remarks_on
@@ -75,8 +74,7 @@ class DeclaredAnswer:
         if sentence is None:
             return None
         details = list(self._details(rows))
-        shortness = shortness_remark(self._village, resource)
-        figure = self._main_figure(rows) if rule.figure and rows.rows and not shortness else None
+        figure = self._main_figure(rows) if rule.figure and rows.rows else None
         details += self._shares(rows, figure) if figure else ()
         heading = self._figures.filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._figures.average}}}":
@@ -114,7 +112,7 @@ class DeclaredAnswer:
             is_outgoing=rule.lines is not None and rule.lines.is_outgoing,
             may_name_persons=rule.lines is not None and self._lines.may_name_persons(rule.lines),
             details=tuple(details),
-        ).noting(self._remarks(rows, "".join((sentence, *details)), shortness))
+        ).noting(self._remarks(rows, "".join((sentence, *details))))
 
     def _details(self, rows: Rows) -> Iterator[str]:
         """Yield the further sentences that can be said; ``rows`` are those of the first."""
@@ -133,13 +131,12 @@ class DeclaredAnswer:
         if rule.remark:
             yield translate_term(rule.remark)
 
-    def _remarks(self, rows: Rows, said: str, shortness: str) -> Iterator[str]:
+    def _remarks(self, rows: Rows, said: str) -> Iterator[str]:
         """Yield why the answer is replaced or incomplete, the weightiest reason first."""
         village, resource = self._village, self._resource
         for table in self._figures.tables:
             yield from change_remarks(village, table)
         yield from later_votes(village, resource)
-        yield shortness
         if self._figures.is_outdated:
             yield _("这不是最新一期的表。")
         # Other rows cannot change what one numbered row says.

@@ -11,11 +11,8 @@ from generator._internal.model.answer_rule import InForce, Sentence, pieces_of
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.answers.figures import Rows
-from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.village_data import VillageData
-
-_MOST_NAMED = 4
 
 
 class Standing(NamedTuple):
@@ -69,7 +66,7 @@ def standing_remarks(
         yield wording.format(count=count, column=_last_day(rule))
     others = [(row, one) for row, one in found if not one.has_run_out]
     if others and not is_single:
-        yield _also_counted(others)
+        yield _("有 {count} 行还没有开始或已经结束，也算在里面。").format(count=len(others))
     elif others and (begins := others[0][1].begins):
         yield not_yet_remark(begins)
     elif others and others[0][1].words not in said:
@@ -99,17 +96,3 @@ def _whole(resource: Resource, part: str, first: Sentence) -> list[tuple[Table, 
     """Return the rows of the list that a document's head sums up."""
     table = resource.parts.get(part) if not first.rows.part else None
     return [(table, index) for index in range(len(table))] if table is not None else []
-
-
-def _also_counted(found: list[tuple[tuple[Table, int], Standing]]) -> str:
-    schema = found[0][0][0].schema
-    lead = schema.name_of("lead")
-    if lead is None or lists_persons(schema) or len(found) > _MOST_NAMED:
-        return _("有 {count} 行还没有开始或已经结束，也算在里面。").format(count=len(found))
-    names = (
-        _("{text}（{qualifiers}）").format(
-            text=table.values[lead][index] or _("没有写"), qualifiers=one.words
-        )
-        for (table, index), one in found
-    )
-    return _("{records}也算在里面。").format(records=_("、").join(names))
