@@ -135,9 +135,9 @@ def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(
     villager.open_topic("选举与班子")
     villager.tap(villager.page.get_by_role("link", name=re.compile("换届选举")).first)
     page = villager.page
-    text = villager.read(page.locator(".say").first, page.get_by_text("当选至少要").first)
+    text = villager.read(page.locator(".won p").first, page.get_by_text("至少要").first)
 
-    assert "甲氏青松（421 票）" in text and "当选至少要 352 票" in text
+    assert "甲氏青松" in text and "421票" in text and "至少要352票" in text
 
 
 @pytest.mark.parametrize(
