@@ -25,13 +25,20 @@ ELECTED = "elected"
 # Everyday wordings by answer. Older schemas declare answers of these names, which know of one record only.
 ASKED = {
     ELECTED: ("谁当选了", "选举结果", "谁选上了", "换届结果", "新班子都有谁", "选出来的是哪几个"),
-    "votes": ("得了多少票", "主任得了多少票", "各人得了几票", "谁的票最多"),
+    "votes": ("得了多少票", "各人得了几票", "谁的票最多"),
     # The brackets rank these behind the roster's answer.
     "head": ("主任是谁（据选举结果）", "主任叫什么名字（据选举结果）", "谁当选主任"),
-    "term": ("下次选举是哪天", "什么时候换届", "这一届干到什么时候", "任期几年", "什么时候再选村主任"),
+    "term": (
+        "下次选举是哪天",
+        "什么时候换届",
+        "这一届干到什么时候",
+        "任期几年",
+        "什么时候再选村主任",
+        "下回什么时候选",
+    ),
     "day": ("上次选举是哪天", "什么时候选的", "选举哪天投的票"),
-    "by_election": ("补选结果", "补选选上了谁"),
-    "recall": ("罢免结果", "罢免成了没有", "有人被罢免吗"),
+    "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
+    "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
 }
 _LONGEST_LEAD = 60
 
@@ -143,6 +150,10 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
 
     if team.holders:
         yield answer("votes", _("当选的人得了多少票？"), team, *_tallies(team))
+    for post, rows in team.offices.items():
+        question = _("{post}得了多少票？").format(post=post_name(post))
+        own = answer("votes", question, team, *_tallies(team._replace(holders=rows)))
+        yield own._replace(name=f"votes/{post}", asked=(question,))
     whole = team_after(votes)
     term = [_term(village_data, whole)] if whole.term_end else []
     if term:

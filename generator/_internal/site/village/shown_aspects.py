@@ -200,7 +200,9 @@ def _columns(resource: Resource, hidden: set[str]) -> Iterator[object]:
     for schema in (item.schema, *parts):
         yield "" if schema is item.schema else schema.title
         for field in schema.fields:
-            if field.name not in hidden and field.role not in _ARTICLE_ROLES:
+            # An upgrade adds the blank ballots to every round; a record that states them has another digest.
+            is_added = field.is_optional and field.role == "abstained"
+            if field.name not in hidden and field.role not in _ARTICLE_ROLES and not is_added:
                 yield field.name, field.type, field.role, field.unit, str(field.step), field.privacy
 
 

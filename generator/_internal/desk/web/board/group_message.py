@@ -82,6 +82,8 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
         "isDemo": is_demo,
         **_head(answer, bill, balance),
     }
+    if view.election:
+        points["sentences"] = [sentences[0].replace("：", "：\n").replace("，", "，\n"), *sentences[1:]]
     parts = [
         _("【{title}】").format(title=title),
         *sentences,
