@@ -88,7 +88,7 @@ def _row(
         name = resource_title(resource)
     # This page outlasts the display of a list of persons, so it has only the total that stays public.
     if resource is not None and (total := list_total(resource)):
-        name = _("{title}名单合计{total}").format(title=name, total=total)
+        name = _("{span}，{text}").format(span=name, text=total)
     if answer is not None and (answer.name == ROWS or (item.is_private and answer.name != NIL)):
         answer = None
     is_usual = line.chip is not None and line.chip.tone is Tone.OK and (answer or not line.chip.due)

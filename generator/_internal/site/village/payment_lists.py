@@ -33,7 +33,7 @@ class PaymentsView(NamedTuple):
     scheme: str
     year: int
     figures: tuple[tuple[str, str, str], ...]
-    count: str
+    rows: str
     total: str
     last_day: str
     subtotals: tuple[tuple[str, str, str], ...]
@@ -56,7 +56,7 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         scheme=resource.subject,
         year=resource.period.start.year,
         figures=kinds or tuple(_rate_figures(table)),
-        count=_count(len(table)),
+        rows=_count(len(table)),
         total=total,
         last_day=_last_day(village_data, resource),
         subtotals=groups if len(groups) > 1 else (),
