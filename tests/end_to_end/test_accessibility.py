@@ -8,22 +8,24 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page
 
-from tests.support.browser.addresses import PER_TEMPLATE
-from tests.support.browser.axe import ALL, ALL_BUT_COLOURS, COLOURS, bring_axe, violations
+from tests.support.browser.addresses import KINDS, REPEATS
+from tests.support.browser.axe import bring_axe, violations
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE
+from tests.support.soak import in_turn
 
-# One after the other on a page that is loaded once: a phone, the same in large type, a desk. The colours of
-# large type are those of the phone, and only laxer rules hold for them: they are not looked at again.
+# The screen, the colours, and whether the type is large.
 VIEWS = {
-    "phone": (PHONE, "", True),
-    "large type": (PHONE, LARGE_TYPE, False),
-    "desk": (DESK, LARGE_TYPE, True),
+    "phone": (PHONE, "light", False),
+    "desk in the dark": (DESK, "dark", False),
+    "large type": (PHONE, "light", True),
+    "phone in the dark": (PHONE, "dark", False),
+    "desk": (DESK, "light", False),
 }
 
 
 @pytest.fixture(scope="module")
 def page(browser: Browser) -> Iterator[Page]:
-    with browser.new_context() as context:
+    with browser.new_context(service_workers="block") as context:
         yield context.new_page()
 
 
@@ -35,36 +37,27 @@ def line_of(violation: dict[str, Any]) -> str:
     )
 
 
-@pytest.mark.parametrize("url", PER_TEMPLATE)
-def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(page: Page, address: str, url: str):
-    found = {}
-    page.emulate_media(color_scheme="light")
-    page.set_viewport_size(PHONE)
+@pytest.mark.parametrize(("url", "view"), in_turn(KINDS, VIEWS, *REPEATS))
+def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
+    page: Page, address: str, url: str, view: str
+):
+    viewport, scheme, is_large = VIEWS[view]
+    page.emulate_media(color_scheme=scheme)
+    page.set_viewport_size(viewport)
     page.goto(address + url)
+    if is_large:
+        page.evaluate(f"{LARGE_TYPE}; localStorage.clear()")
+        page.evaluate("document.getAnimations().forEach(animation => animation.finish())")
+    assert page.evaluate("document.documentElement.classList.contains('elder')") is is_large
     bring_axe(page)
-    for view, (viewport, change, has_own_colours) in VIEWS.items():
-        page.evaluate(change)
-        assert page.evaluate("document.documentElement.classList.contains('elder')") is (view == "large type")
-        page.set_viewport_size(viewport)
-        # Drawn whole: what the bar hides until one scrolls would pass for a target too small.
-        height = page.evaluate("document.documentElement.scrollHeight")
-        page.set_viewport_size({**viewport, "height": height})
-        asked = ALL if has_own_colours else ALL_BUT_COLOURS
-        found[view] = [line_of(violation) for violation in violations(page, asked)]
-        if has_own_colours:
-            page.emulate_media(color_scheme="dark")
-            # A link takes an eighth of a second from one colour to the other.
-            page.evaluate("document.getAnimations().forEach(animation => animation.finish())")
-            # Nothing else changes: only what looks at colours can say anything new.
-            found[f"{view} in the dark"] = [line_of(violation) for violation in violations(page, COLOURS)]
-            page.emulate_media(color_scheme="light")
-            page.evaluate("document.getAnimations().forEach(animation => animation.finish())")
+    # Drawn whole: what the bar hides until one scrolls would pass for a target too small.
+    page.set_viewport_size({**viewport, "height": page.evaluate("document.documentElement.scrollHeight")})
 
-    assert {view: told for view, told in found.items() if told} == {}
+    assert [line_of(violation) for violation in violations(page)] == []
 
 
 def test_axe_would_tell_of_a_grey_too_pale(browser: Browser, address: str):
-    with browser.new_context(viewport=PHONE) as context:
+    with browser.new_context(viewport=PHONE, service_workers="block") as context:
         page = context.new_page()
         page.goto(address + "qingshi/")
         page.evaluate("document.querySelector('h2').style.color = '#777'")

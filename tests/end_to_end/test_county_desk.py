@@ -270,8 +270,13 @@ def later_month(clerk: User, supervisor: User, public: Visitor) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    "further",
+    [(list_of_persons,), pytest.param((correction, list_of_persons, telephone), marks=pytest.mark.soak)],
+    ids=["ledgers and a list", "all"],
+)
 def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
-    browser: Browser, installed: Installed, tmp_path: Path, request: pytest.FixtureRequest
+    browser: Browser, installed: Installed, tmp_path: Path, request: pytest.FixtureRequest, further
 ):
     screens, public, server = tmp_path / "screens", installed.public, installed.server
     screens.mkdir()
@@ -292,7 +297,7 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
     first_month(clerk, supervisor, public)
     assert (clerk.actions, supervisor.actions) == (11, 4)
     see_it_public(clerk, "ledger")
-    for hand_in in (correction, list_of_persons, telephone):
+    for hand_in in further:
         hand_in(clerk, supervisor, public)
         see_it_public(clerk, hand_in.__name__)
     later_month(clerk, supervisor, public)
@@ -306,7 +311,7 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
     approvals = server.git(
         "-c", signers, "log", "--merges", "--grep=^审核: ", "--format=%G? %GS"
     ).splitlines()
-    assert (len(approvals), len(set(approvals)), approvals[0][:2]) == (5, 1, "G ")
+    assert (len(approvals), len(set(approvals)), approvals[0][:2]) == (2 + len(further), 1, "G ")
     assert "谭某庚" not in server.git("log", "--all", "--patch", "--no-textconv")
     verified = cunwu("verify", server.www / "current", "--all", cwd=server.root)
     assert verified.returncode == 0, verified.stdout + verified.stderr

@@ -77,7 +77,9 @@ def address(county: Path, tmp_path: Path) -> Iterator[str]:
 
 
 @pytest.mark.parametrize(
-    ("size", "scripts"), [(PHONE, True), (DESK, True), (PHONE, False)], ids=["phone", "desk", "no-scripts"]
+    ("size", "scripts"),
+    [(PHONE, True), pytest.param(DESK, True, marks=pytest.mark.soak), (PHONE, False)],
+    ids=["phone", "desk", "no-scripts"],
 )
 def test_from_an_untouched_sheet_to_the_public_page(
     browser: Browser, address: str, county: Path, tmp_path: Path, size: dict[str, int], scripts: bool

@@ -11,6 +11,7 @@ import pytest
 from tests.support.build.sample_site import build, commit
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import copy_sample, lean_sample, tree
+from tests.support.soak import with_soak
 
 FILE = "content/qingxi/qingshi/finance/2026-03.csv"
 PAGE = "qingshi/finance/2026-03/index.html"
@@ -72,14 +73,16 @@ def balance_off_by_one(cells: list[str]) -> None:
 
 @pytest.fixture(scope="module")
 def before_the_mistake(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    root = copy_sample(tmp_path_factory.mktemp("sound") / "county")
+    root = copy_sample(tmp_path_factory.mktemp("sound") / "county", "qingxi/qingshi", "baiyun/shiqiao")
     commit(root, "2026-10-01")
     build(root)
     return root
 
 
 @pytest.fixture(
-    scope="module", params=[words_for_a_number, balance_off_by_one], ids=lambda plant: plant.__name__
+    scope="module",
+    params=with_soak((words_for_a_number, balance_off_by_one), words_for_a_number),
+    ids=lambda plant: plant.__name__,
 )
 def planted(
     request: pytest.FixtureRequest, before_the_mistake: Path, tmp_path_factory: pytest.TempPathFactory
@@ -160,7 +163,7 @@ def test_the_next_month_is_compared_with_nothing(planted: Planted):
 def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Planted):
     lines = [text for text in planted.page("qingshi/finance/index.html").texts("li") if "2026年3月" in text]
     audit = Parsed(planted.audit["index.html"].decode("utf-8"))
-    held = {row[0]: row[audit.texts("th").index("待更正")] for row in audit.rows()[:4]}
+    held = {row[0]: row[audit.texts("th").index("待更正")] for row in audit.rows()[:2]}
 
     assert lines == ["2026年3月 财务收支更正前不在网上公布 · 更正 1 次待更正"]
     assert (held["青石村"], held["石桥村"]) == ("1", "0")

@@ -18,7 +18,7 @@ from tests.support.counties import lean
 from tests.support.languages import make_up, speak
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import copy_sample, tree
-from tests.support.soak import with_soak
+from tests.support.soak import in_turn
 
 LANGUAGES = ("zh-Hans", "zh-Hant", "en", "ug")
 KINDS = (
@@ -144,7 +144,10 @@ def test_what_a_county_has_not_translated_is_reported_in_the_main_language(files
 
 
 def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
-    with hosted(site) as address, browser.new_context(viewport={"width": 360, "height": 740}) as context:
+    with (
+        hosted(site) as address,
+        browser.new_context(viewport={"width": 360, "height": 740}, service_workers="block") as context,
+    ):
         page = context.new_page()
         page.goto(f"{address}en/qingshi/finance/2026-09/")
         page.locator("[data-share]:visible").first.click()
@@ -159,7 +162,10 @@ def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
 def test_a_search_in_english_finds_records_and_titles_and_leads_to_english_pages(
     site: Path, browser: Browser, query: str
 ):
-    with hosted(site) as address, browser.new_context(viewport={"width": 360, "height": 740}) as context:
+    with (
+        hosted(site) as address,
+        browser.new_context(viewport={"width": 360, "height": 740}, service_workers="block") as context,
+    ):
         page = context.new_page()
         page.goto(f"{address}en/qingshi/search/")
         page.fill("#search-text", query)
@@ -175,7 +181,10 @@ def test_a_search_in_english_finds_records_and_titles_and_leads_to_english_pages
 def test_the_county_is_searched_in_english_and_leads_to_english_pages(
     site: Path, browser: Browser, query: str
 ):
-    with hosted(site) as address, browser.new_context(viewport={"width": 360, "height": 740}) as context:
+    with (
+        hosted(site) as address,
+        browser.new_context(viewport={"width": 360, "height": 740}, service_workers="block") as context,
+    ):
         page = context.new_page()
         page.goto(f"{address}en/search/")
         page.fill("#search-text", query)
@@ -188,24 +197,24 @@ def test_the_county_is_searched_in_english_and_leads_to_english_pages(
         assert page.evaluate("link => link.href", link.element_handle()).startswith(f"{address}en/")
 
 
-@pytest.mark.parametrize("language", with_soak(("en", "zh-Hant", "ug"), "zh-Hant"))
-def test_pages_in_other_languages_fit_a_phone_and_pass_axe(site: Path, browser: Browser, language: str):
-    found = {}
-    with hosted(site) as address, browser.new_context(viewport={"width": 360, "height": 740}) as context:
+@pytest.mark.parametrize(("url", "language"), in_turn(KINDS, ("zh-Hant", "en", "ug")))
+def test_pages_in_other_languages_fit_a_phone_and_pass_axe(
+    site: Path, browser: Browser, url: str, language: str
+):
+    with (
+        hosted(site) as address,
+        browser.new_context(viewport={"width": 360, "height": 740}, service_workers="block") as context,
+    ):
         page = context.new_page()
-        for url in KINDS:
-            page.goto(f"{address}{language}/{url}")
-            over = page.evaluate("document.documentElement.scrollWidth - innerWidth")
-            height = page.evaluate("document.documentElement.scrollHeight")
-            page.set_viewport_size({"width": 360, "height": height})
-            bring_axe(page)
-            # One made-up word for all makes landmarks alike that real words tell apart.
-            broken = [v["id"] for v in violations(page) if v["id"] != "landmark-unique"]
-            page.set_viewport_size({"width": 360, "height": 740})
-            if over > 0 or broken:
-                found[url] = (over, broken)
+        page.goto(f"{address}{language}/{url}")
+        assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+        bring_axe(page)
+        page.set_viewport_size(
+            {"width": 360, "height": page.evaluate("document.documentElement.scrollHeight")}
+        )
 
-    assert found == {}
+        # One made-up word for all makes landmarks alike that real words tell apart.
+        assert {violation["id"] for violation in violations(page)} <= {"landmark-unique"}
 
 
 def test_the_way_to_another_language_is_big_enough_and_needs_no_script(site: Path, browser: Browser):

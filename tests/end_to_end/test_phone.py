@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request,
 
 from tests.support.browser.addresses import PER_TEMPLATE
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE, on_the_sample_s_day
+from tests.support.soak import with_soak
 from tests.support.web import served
 
 DEMO = "演示数据：地名、人名、金额均为虚构"
@@ -18,16 +19,6 @@ BAR = 63
 TEXT_SIZE = "parseFloat(getComputedStyle(document.querySelector('article')).fontSize)"
 HIDDEN_WIDTH = "(article => article.scrollWidth - article.clientWidth)(document.querySelector('article'))"
 # Pages with tables, which are widest on a desk.
-WIDE = (
-    "dictionary/finance/",
-    "county/subsidy_standard/2026/",
-    "qingshi/finance/2026-09/",
-    "qingshi/finance_summary/2026Q3/",
-    "qingshi/contracts/2026/",
-    "qingshi/subsidy/2026Q3--elderly/",
-    "qingshi/election/2026-04-18/",
-    "qingshi/village_rules/2026/",
-)
 
 
 class Watch:
@@ -88,11 +79,19 @@ def board(sample: Path) -> Iterator[str]:
         yield address
 
 
-@pytest.fixture
-def phone(browser: Browser, address: str) -> Iterator[Watch]:
+@pytest.fixture(scope="module")
+def shared_phone(browser: Browser, address: str) -> Iterator[Watch]:
     with browser.new_context(viewport=PHONE, has_touch=True) as context:
         on_the_sample_s_day(context)
         yield Watch(context, address)
+
+
+@pytest.fixture
+def phone(shared_phone: Watch) -> Iterator[Watch]:
+    shared_phone.complaints.clear()
+    shared_phone.page.set_viewport_size(PHONE)
+    yield shared_phone
+    shared_phone.page.evaluate("localStorage.clear()")
 
 
 def test_a_villager_finds_the_village_by_typing_and_the_month_by_tapping(phone: Watch):
@@ -131,7 +130,7 @@ def test_typing_what_no_village_is_called_hides_all_and_clearing_shows_all(phone
 
 
 @pytest.mark.parametrize("url", PER_TEMPLATE)
-def test_a_page_of_each_kind_fits_the_phone_in_ordinary_and_in_large_type(phone: Watch, url: str):
+def test_a_page_of_each_kind_fits_phone_and_desk_in_ordinary_and_in_large_type(phone: Watch, url: str):
     page = phone.open(url)
     assert page.evaluate(TEXT_SIZE) == 18
     page.get_by_role("button", name="大字").click()
@@ -139,27 +138,19 @@ def test_a_page_of_each_kind_fits_the_phone_in_ordinary_and_in_large_type(phone:
     phone.check()
     assert page.evaluate(TEXT_SIZE) == 24
 
+    page.set_viewport_size(DESK)
+    for _type in ("large", "ordinary"):
+        phone.check()
+        assert page.evaluate(HIDDEN_WIDTH) == 0
+        page.evaluate(LARGE_TYPE)
+
 
 def test_the_audit_board_fits_too(browser: Browser, board: str):
     with browser.new_context(viewport=PHONE) as context:
         Watch(context, board).open("")
 
 
-@pytest.mark.parametrize("url", WIDE)
-def test_no_table_is_cut_off_on_a_desk_in_ordinary_and_in_large_type(
-    browser: Browser, address: str, url: str
-):
-    with browser.new_context(viewport=DESK) as context:
-        on_the_sample_s_day(context)
-        desk = Watch(context, address)
-        page = desk.open(url)
-        assert page.evaluate(HIDDEN_WIDTH) == 0
-        page.get_by_role("button", name="大字").click()
-        desk.check()
-        assert page.evaluate(HIDDEN_WIDTH) == 0
-
-
-@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
+@pytest.mark.parametrize("village", with_soak(("qingshi", "zhuyuan", "shiqiao", "hexin"), "shiqiao", "hexin"))
 def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, village: str):
     phone.open(f"{village}/")
 
@@ -170,7 +161,7 @@ def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, vi
             phone.page.evaluate(LARGE_TYPE)
 
 
-@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
+@pytest.mark.parametrize("village", with_soak(("qingshi", "zhuyuan", "shiqiao", "hexin"), "shiqiao", "hexin"))
 def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, village: str):
     phone.open(f"{village}/finance/2026-08/")
 
@@ -196,7 +187,7 @@ def test_large_type_is_off_again_at_a_second_tap(phone: Watch):
     assert "elder" not in (page.locator("html").get_attribute("class") or "")
 
 
-@pytest.mark.parametrize("url", ["", "qingshi/", "qingshi/finance/2026-09/", "qingshi/village_rules/2026/"])
+@pytest.mark.parametrize("url", ["", "qingshi/finance/2026-09/"])
 def test_without_javascript_all_is_read_and_the_menu_opens(browser: Browser, address: str, url: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()

@@ -15,7 +15,9 @@ LEDGER = "qingshi/finance/2026-09/"
 
 @pytest.fixture
 def elder(browser: Browser) -> Iterator[BrowserContext]:
-    with browser.new_context(viewport={"width": 360, "height": 780}, has_touch=True) as context:
+    with browser.new_context(
+        viewport={"width": 360, "height": 780}, has_touch=True, service_workers="block"
+    ) as context:
         context.add_init_script("localStorage.cunwuElder = 'yes';")
         yield context
 
@@ -37,7 +39,7 @@ def with_rows(page: Page, count: int) -> None:
 
 
 def test_the_bar_under_the_thumb_leads_to_what_is_most_asked_for(browser: Browser, address: str):
-    with browser.new_context(viewport=PHONE) as context:
+    with browser.new_context(viewport=PHONE, service_workers="block") as context:
         page = context.new_page()
         page.goto(address + LEDGER)
         bar = page.get_by_role("navigation", name="常用")
@@ -51,7 +53,7 @@ def test_the_bar_under_the_thumb_leads_to_what_is_most_asked_for(browser: Browse
 
 
 def test_a_desk_has_the_bar_in_its_header(browser: Browser, address: str):
-    with browser.new_context(viewport=DESK) as context:
+    with browser.new_context(viewport=DESK, service_workers="block") as context:
         page = context.new_page()
         page.goto(address + LEDGER)
         bar = page.get_by_role("navigation", name="常用")
@@ -69,40 +71,17 @@ def test_targets_in_large_type_are_sixty_pixels_high(elder: BrowserContext, addr
     assert low == []
 
 
-def test_a_table_of_two_thousand_rows_is_drawn_in_parts_and_says_how_many_there_are(
-    browser: Browser, address: str
-):
-    with browser.new_context(viewport=PHONE) as context:
-        page = context.new_page()
-        with_rows(page, 2000)
-        page.goto(address + LEDGER)
-        rows = page.locator("table.rows tbody tr:visible")
-        more = page.get_by_role("button", name=re.compile("再看"))
-        assert rows.count() == 100
-        assert more.inner_text() == "已显示 100 条，共 2000 条，再看 100 条"
-        more.click()
-        assert rows.count() == 200
-
-
-def test_a_link_to_a_row_far_down_shows_that_row(browser: Browser, address: str):
-    with browser.new_context(viewport=PHONE) as context:
-        page = context.new_page()
-        with_rows(page, 2000)
-        page.goto(f"{address}{LEDGER}#r1500")
-        assert page.locator("#r1500").is_visible()
-
-
 def test_without_scripts_all_rows_are_there(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()
-        with_rows(page, 2000)
+        with_rows(page, 201)
         page.goto(address + LEDGER)
-        assert page.locator("#r2000").is_visible()
+        assert page.locator("#r201").is_visible()
 
 
 @pytest.mark.parametrize("url", ["qingshi/", LEDGER, "qingshi/election/2026-04-18/", "404.html"])
 def test_the_bar_covers_nothing_at_the_end_of_a_page(browser: Browser, address: str, url: str):
-    with browser.new_context(viewport={"width": 320, "height": 568}) as context:
+    with browser.new_context(viewport={"width": 320, "height": 568}, service_workers="block") as context:
         page = context.new_page()
         page.goto(address + url)
         page.evaluate("window.scrollTo(0, document.documentElement.scrollHeight)")

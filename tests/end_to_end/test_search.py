@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.support.browser.browsing import hosted
 from tests.support.browser.searching import DONE, ask, ask_for_all, titles
+from tests.support.build.sample_site import copy_site
 
 PHONE = {"width": 360, "height": 780}
 # What a reader of 青石村 would type, and where it must lead; none was copied from the page.
@@ -197,7 +198,7 @@ def test_rows_in_later_files_are_found_with_the_titles_of_their_pages(
 def test_a_big_county_loads_titles_township_by_township_or_when_asked(
     fresh: Page, sample: Path, tmp_path: Path
 ):
-    site = Path(shutil.copytree(sample / "site", tmp_path / "site"))
+    site = copy_site(sample, tmp_path / "site")
     path = site / "search" / "villages.json"
     listed = json.loads(path.read_bytes())
     listed["shards"] = [[folder, name, 90] for folder, name, _weight in listed["shards"]]

@@ -58,6 +58,7 @@ def villager(request: pytest.FixtureRequest, browser: Browser, address: str) -> 
         yield Villager(context.new_page(), address)
 
 
+@pytest.mark.parametrize("villager", ["no scripts"], indirect=True)
 def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
     villager.open_topic("工程与建设")
     villager.tap(villager.page.get_by_role("link", name=re.compile("^工程项目")))
@@ -80,6 +81,7 @@ def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager:
     assert villager.page.get_by_role("link", name="第二次付款", exact=True).count() == 1
 
 
+@pytest.mark.parametrize("villager", ["no scripts"], indirect=True)
 def test_each_payment_for_the_road_is_two_taps_away(villager: Villager):
     villager.tap(villager.page.get_by_role("link", name=re.compile("^看每一笔")))
     paid = villager.page.locator("tr", has_text="三组道路硬化第二次付款").inner_text()

@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, Page
 
 from tests.support.browser.browsing import hosted, on_the_sample_s_day
 from tests.support.build.sample_site import copy_site
+from tests.support.soak import with_soak
 
 HOME = "qingshi/"
 TITLES = "qingshi/search/titles.json"
@@ -32,6 +33,7 @@ KINDS = (
     "qingshi/election/2026-04-18/",
     "qingshi/village_rules/2026/",
 )
+HEAVIEST = {HOME, "qingshi/search/", "qingshi/finance/2026-09/"}
 
 
 @pytest.fixture
@@ -74,16 +76,10 @@ def disclose(site: Path) -> None:
     home.write_text(text.replace(f'data-mark="{mark}"', 'data-mark="feedbeef"'), encoding="utf-8")
 
 
-def test_a_first_visit_speaks_of_no_changes(phone: BrowserContext, address: str):
-    page = came_home(phone, address)
-
-    assert page.get_by_text("上次来看").count() == 0
-
-
 def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     phone: BrowserContext, address: str, site: Path
 ):
-    came_home(phone, address)
+    assert came_home(phone, address).get_by_text("上次来看").count() == 0
     disclose(site)
     for _visit in range(2):
         page = came_home(phone, address)
@@ -118,7 +114,7 @@ def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str)
     assert phone.cookies() == []
 
 
-@pytest.mark.parametrize("url", KINDS)
+@pytest.mark.parametrize("url", with_soak(KINDS, *set(KINDS) - HEAVIEST))
 def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, sample: Path, url: str):
     sent: list[tuple[str, int]] = []
     with hosted(sample / "site", sent) as address, browser.new_context() as context:

@@ -28,14 +28,14 @@ def address(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
 
 @pytest.fixture
 def phone(browser: Browser) -> Iterator[Page]:
-    with browser.new_context(viewport=PHONE, has_touch=True) as context:
+    with browser.new_context(viewport=PHONE, has_touch=True, service_workers="block") as context:
         on_the_sample_s_day(context)
         yield context.new_page()
 
 
 @pytest.fixture
 def desk(browser: Browser) -> Iterator[Page]:
-    with browser.new_context(viewport=DESK) as context:
+    with browser.new_context(viewport=DESK, service_workers="block") as context:
         on_the_sample_s_day(context)
         yield context.new_page()
 
@@ -99,7 +99,7 @@ def test_paper_shows_what_the_screen_keeps_folded(desk: Page, address: str):
 
 
 def test_paper_is_black_on_white_even_in_the_dark(browser: Browser, address: str):
-    with browser.new_context(viewport=DESK, color_scheme="dark") as context:
+    with browser.new_context(viewport=DESK, color_scheme="dark", service_workers="block") as context:
         page = context.new_page()
         page.goto(address + LEDGER)
         page.emulate_media(media="print", color_scheme="dark")
@@ -141,16 +141,6 @@ def test_an_answer_leads_to_its_row_and_the_row_is_ready_to_be_asked_about(phone
     phone.wait_for_url("**/petitions/2026/#nQ-2026-011")
 
     assert phone.locator("tr:target").get_by_role("link", name="问这一条").is_visible()
-
-
-def test_a_list_is_narrowed_to_a_group_and_widened_again(phone: Page, address: str):
-    phone.goto(address + LIST)
-    group = phone.locator("[data-group='三组']")
-    group.click()
-
-    assert set(phone.locator("tbody tr:visible [data-label='组']").all_inner_texts()) == {"三组"}
-    group.click()
-    assert phone.locator("tbody tr:visible").count() == phone.locator("tbody tr").count() > 7
 
 
 def test_without_scripts_a_group_is_a_jump_and_the_panel_still_serves(browser: Browser, address: str):

@@ -20,7 +20,7 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.git.repositories import Repo
 from tests.support.publish.log_entries import next_entry
-from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample
+from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample, tree
 
 NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
@@ -106,11 +106,13 @@ def test_every_table_that_is_there_is_explained(formats: Path):
     assert {path.stem for path in (formats / "csv").glob("*.csv")} == tables
 
 
-def test_the_same_records_give_the_same_bytes(formats: Path, tmp_path: Path):
+def test_the_same_records_give_the_same_bytes(tmp_path: Path):
+    root = lean_sample(tmp_path / "county", "finance", "subsidy", "notice")
     for form in FORMATS[:3]:
-        exported(tmp_path / form, form)
-        first = {path.name: path.read_bytes() for path in (formats / form).iterdir()}
-        assert {path.name: path.read_bytes() for path in (tmp_path / form).iterdir()} == first
+        for turn in ("first", "second"):
+            exported(tmp_path / turn / form, form, root)
+
+    assert tree(tmp_path / "first") == tree(tmp_path / "second") != {}
 
 
 def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):

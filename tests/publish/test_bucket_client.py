@@ -259,7 +259,7 @@ def test_pages_are_given_packed_to_whoever_asks(release: Path, store: Store):
 
 
 def test_a_county_in_a_bucket_is_verified_at_its_address(tmp_path: Path, store: Store):
-    county = lean_sample(tmp_path / "county", "finance", "subsidy")
+    county = lean_sample(tmp_path / "county", "subsidy")
     target = tmp_path / "www"
     run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP)
     readable = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "*"}

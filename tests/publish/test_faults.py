@@ -134,6 +134,7 @@ def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
     assert place.served() != place.old
 
 
+@pytest.mark.soak
 def test_two_publishers_at_once_both_stand_in_the_log(place: Place):
     both = [place.begin("publish", str(place.www)) for _time in range(2)]
 

@@ -10,7 +10,7 @@ import pytest
 
 from generator._internal.git.proved_authors import authors_by_path, known_pushes
 from tests.support.git.authors import commit, key_at
-from tests.support.git.repositories import Repo, left_alone
+from tests.support.git.repositories import Repo, left_alone, without_hooks
 from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty
 
 
@@ -28,7 +28,8 @@ def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Pat
     # Without a target the server takes pushes and publishes nothing, as after a publication that failed.
     subprocess.run(["git", "-C", store, "config", "--unset", "cunwu.target"], check=True)
     county.edit(AUGUST, "1000.00", "9000.00")
-    push("admin")
+    with without_hooks(store):
+        push("admin")
     county.commit("--author", "村务监督委员会 <a@example.invalid>")
     push("clerk")
     subprocess.run(["git", "-C", store, "config", "cunwu.target", county.www], check=True)

@@ -36,6 +36,7 @@ from tests.support.counties import AS_OF, ROOT, changed, lean
 from tests.support.git.repositories import allow, make_key
 from tests.support.publish.authority import Authority
 from tests.support.receipts import county_with_store, kept, named_in_ledger, paper, photograph
+from tests.support.soak import with_soak
 from tests.support.web import served
 
 
@@ -207,7 +208,7 @@ OF_A_LINE = ("number", "before", "kind", "moment", "as_of", "engine", "site", "c
 
 
 @pytest.mark.parametrize("field", OF_A_LINE)
-@pytest.mark.parametrize("line", [1, 2])
+@pytest.mark.parametrize("line", with_soak((1, 2), 1))
 def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(
     copy: Path, line: int, field: str
 ):

@@ -97,7 +97,7 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
 
 def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, cluster: Cluster, store: Store):
     county = county_at(tmp_path / "county", "qingxi/qingshi")
-    cluster.add_worker()
+    cluster.add_worker("--no-nanny")
     run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP)
     published(county, store, "xian")
     ledger = county / "content/qingxi/qingshi/finance/2026-09.csv"
@@ -117,7 +117,7 @@ def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, clus
 
 def test_a_worker_that_may_not_write_to_the_bucket_says_so(tmp_path: Path, cluster: Cluster, store: Store):
     county = county_at(tmp_path / "county", "qingxi/qingshi")
-    cluster.add_worker()
+    cluster.add_worker("--no-nanny")
     nowhere = StagingUploader("s3://no-such-county/xian", store.service, r"^/\.$")
 
     with pytest.raises(SetupError, match="没有这个存储桶"):

@@ -38,10 +38,13 @@ def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(t
     assert person[6:14] not in said
 
 
+@pytest.mark.parametrize("seeds", [(0, 2), pytest.param((1,), marks=pytest.mark.soak)], ids=str)
 @pytest.mark.usefixtures("readings")
-def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(tmp_path: Path):
+def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(
+    tmp_path: Path, seeds: tuple[int, ...]
+):
     wanted = {}
-    for seed in range(3):
+    for seed in seeds:
         made = receipt(Random(seed), numbers=seed != 2)
         (tmp_path / f"{seed}.jpg").write_bytes(photographed(made.picture, Random(seed), stamped=False))
         if made.kinds:

@@ -36,6 +36,5 @@ KINDS = (
     "zhuyuan/finance/",
 )
 # These come from the same templates as another page of the list.
-PER_TEMPLATE = with_soak(
-    KINDS, "county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/", "qingshi/year/2026/payments/"
-)
+REPEATS = ("county/", "hexin/", "qingshi/topics/rules/", "zhuyuan/finance/", "qingshi/year/2026/payments/")
+PER_TEMPLATE = with_soak(KINDS, *REPEATS)

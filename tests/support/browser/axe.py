@@ -30,9 +30,6 @@ ALL: dict[str, Any] = {
     },
     "resultTypes": ["violations"],
 }
-_COLOURS = ["color-contrast-enhanced", "link-in-text-block"]
-ALL_BUT_COLOURS = {**ALL, "rules": {**ALL["rules"], **{name: {"enabled": False} for name in _COLOURS}}}
-COLOURS: dict[str, Any] = {"runOnly": {"type": "rule", "values": _COLOURS}, "resultTypes": ["violations"]}
 
 
 def bring_axe(page: Page) -> None:

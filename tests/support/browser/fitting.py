@@ -13,7 +13,7 @@ _MISFITS = """() => {
   for (const part of document.querySelectorAll("article *, .cw-bar *, .cw-path *, .cw-tabs *, .cw-demo")) {
     const box = part.getBoundingClientRect(), name = `${part.tagName}.${part.className}`;
     if (!box.width || part.closest("svg, thead, [hidden]") || !part.textContent.trim()) continue;
-    if (getComputedStyle(part.closest("td") || part).clipPath !== "none") continue; // for screen readers
+    if (getComputedStyle(part.closest("td, .sr") || part).clipPath !== "none") continue; // for screen readers
     if (box.left < -1 || box.right > root.clientWidth + 1) found.push(`${name} leaves the screen`);
     if (getComputedStyle(part).display !== "inline" && part.scrollWidth > part.clientWidth + 1) {
       found.push(`${name} is cut: ${part.scrollWidth} > ${part.clientWidth}`);
