@@ -105,7 +105,7 @@ def _draw_village(browser: Browser, root: Path) -> None:
     server = make_server("127.0.0.1", port, SharedDataMiddleware(NotFound(), {"/": str(root / "site")}))
     thread = threading.Thread(target=server.serve_forever)
     thread.start()
-    page = browser.new_page(viewport={"width": 360, "height": 640}, device_scale_factor=SCALE)
+    page = browser.new_page(viewport={"width": 360, "height": 700}, device_scale_factor=SCALE)
     page.goto(f"http://127.0.0.1:{port}/qingshi/index.html")
     content = page.screenshot()
     page.close()

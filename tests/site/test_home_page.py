@@ -35,19 +35,30 @@ def test_each_entity_of_the_sample_has_a_card_with_what_is_left(books):
     assert (view.heading, view.subtitle) == ("村里的钱", "截至 2026 年 9 月 30 日 · 单位：元")
 
 
-def test_the_home_page_has_one_figure_with_its_parts_and_the_debt_near_it(sites):
+def test_the_home_page_has_the_four_subjects_then_the_days_then_the_books(sites):
     text = Parsed(page_at(sites["qingshi"], "").content).text
     told = (
         "66.9 万元",
         "669,029.07 元",
-        "村委会 4.4 万元",
-        "村集体 61.3 万元",
-        "组级集体 1.2 万元",
+        "高龄津贴每月50 元起",
+        "甲氏青松当选主任",
+        "2026年版，共12条",
+        "发分红",
+        "村委会 44,278.21 元",
         "13.8 万元",
     )
     places = [text.index(words) for words in told]
 
-    assert places == sorted(places) and places[-1] < text.index("问一句")
+    assert places == sorted(places)
+
+
+@pytest.mark.parametrize(("today", "is_behind"), [(date(2026, 10, 10), False), (date(2026, 12, 1), True)])
+def test_one_ledger_alone_leaves_three_subjects_open_and_says_when_it_is_old(county, today, is_behind):
+    county.put("finance/2026-08.csv", AUGUST)
+    text = Parsed(page_at(county.site(today), "").content).text
+
+    assert "补贴还没有公开选举还没有公开村规民约还没有公开" in "".join(text.split())
+    assert ("当时账上有" in text) is is_behind
 
 
 def test_a_community_says_whose_money_it_is(books):

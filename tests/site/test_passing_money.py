@@ -24,9 +24,26 @@ def test_month_and_year_set_a_loan_apart_and_still_add_up(county: SmallCounty):
         assert "收入3,000元，支出200元。" in text and NOTE.replace(" ", "") in text
         assert (
             "100,000.00元＋收的比花的多2,800.00元＋借入款（不算收入）50,000.00元"
-            "－代收代付（不算支出）20,000.00元＝2026年1月31日账上有132,800.00元"
+            "－代收代付（不算支出）20,000.00元＝1月31日账上有132,800.00元"
         ) in text
     assert "共支出1笔，合计200.00元" in text_of(site, "year/2026/payments/")
+
+
+def test_a_year_of_statements_sets_a_loan_apart(county: SmallCounty):
+    rows = (
+        "上期结余,银行,0",
+        "上期结余,合计,0",
+        "收入,租赁收入,3000",
+        "收入,借入款,50000",
+        "收入,合计,53000",
+    )
+    rows += ("支出,办公费,200", "支出,合计,200", "本期结余,银行,52800", "本期结余,合计,52800")
+    lines = "".join(f"{number},村集体,{row}.00,\n" for number, row in enumerate(rows, 1))
+    county.put("finance_summary/2026Q1.csv", f"行次,主体,类别,项目,金额,说明\n{lines}")
+    text = text_of(county.site(), "year/")
+
+    assert "收入3,000元，支出200元。" in text and "收入不含借入款50,000元。" in text
+    assert "每收100元，有100元是租赁收入" in text and "＝3月31日账上有52,800.00元" in text
 
 
 def test_poster_and_township_page_set_it_apart_too(county: SmallCounty):

@@ -150,19 +150,19 @@ def test_a_year_says_which_months_it_has_and_which_it_lacks(sites):
     assert "2026年1月、3至9月，这一年还没有过完" in text
     assert "2月没有表，没有算在里面。" in text
     assert "上年底账上有" not in text, "without February the sums do not lead to the balance"
-    assert "上年底账上有640,167.81元＋收的比花的多28,861.26元＝2026年9月30日账上有669,029.07元" in text_of(
+    assert "上年底账上有640,167.81元＋收的比花的多28,861.26元＝9月30日账上有669,029.07元" in text_of(
         sites["qingshi"], "year/"
     )
     assert "2025年没有可以对照的同期的账，不能比。" in text
 
 
-def test_a_month_s_bill_has_bars_then_the_equation_then_the_largest_payments(sites):
+def test_a_month_s_bill_has_bars_the_equation_the_rows_and_then_the_largest_payments(sites):
     rows, text = rows_of("qingshi", "2026-09"), text_of(sites["qingshi"], "finance/2026-09/")
     order = [
         f"收入{total(rows, '收入'):,.2f}元支出{total(rows, '支出'):,.2f}元",
-        "8月31日账上有654,750.95元＋收的比花的多14,278.12元＝2026年9月30日账上有669,029.07元",
-        "三组道路硬化第二次付款12,000元9月18日2026-03-28村民代表会议",
+        "8月31日账上有654,750.95元＋收的比花的多14,278.12元＝9月30日账上有669,029.07元",
         "每一笔",
+        "三组道路硬化第二次付款12,000元9月18日2026-03-28村民代表会议",
     ]
 
     assert sorted(order, key=text.index) == order

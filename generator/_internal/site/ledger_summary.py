@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -15,6 +15,7 @@ from generator._internal.checks.arithmetic.balances import (
     flows_of,
 )
 from generator._internal.checks.arithmetic.sides import categories_of
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
@@ -187,6 +188,32 @@ def summarise(resource: Resource) -> LedgerSummary:
         largest,
         passing,
     )
+
+
+def _statement_entries(resource: Resource) -> Iterator[tuple[tuple[str, str, str], Decimal]]:
+    """Yield side, entity and label of each line of a statement's income and spending, with its amount."""
+    check, table = resource.item.check(PeriodBalance), resource.table
+    if check is None or not check.kind:
+        return
+    sides = dict(zip((check.income, check.expense), SIDES, strict=True))
+    kinds, labels, amounts = table.column(check.kind), table.column(check.label), table.amounts(check.amount)
+    entities = _column(resource, "entity", [""] * len(table))
+    for row in entry_rows(resource.item, table):
+        if kinds[row] in sides and amounts[row]:
+            yield (sides[kinds[row]], entities[row], labels[row] or ""), amounts[row]
+
+
+def as_ledger(summary: LedgerSummary, natures: Container[str]) -> LedgerSummary:
+    """Return a statement's summary with its lines as categories, and those of ``natures`` set apart."""
+    sums: dict[tuple[str, str, str], Decimal] = {}
+    for key, amount in _statement_entries(summary.resource):
+        sums[key] = sums.get(key, ZERO) + amount
+    if not sums:
+        return summary
+    passing = {key: sums.pop(key) for key in list(sums) if key[2] in natures}
+    earned, spent = ({key[1:]: value for key, value in sums.items() if key[0] == side} for side in SIDES)
+    accounts = tuple(_set_apart(one, passing) for one in summary.accounts)
+    return replace(summary, accounts=accounts, income_by=earned, expense_by=spent, passing=passing)
 
 
 def _set_apart(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 from itertools import islice
 from typing import NamedTuple
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.ledger_wording import Ledgers
 from generator._internal.site.answers.plain_answers import NIL, ROWS
 from generator._internal.site.answers.time_spans import DEBTS
 from generator._internal.site.answers.village_answers import item_answers
+from generator._internal.site.ledger_summary import SIDES
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.village_data import VillageData
@@ -20,6 +23,7 @@ from generator._internal.site.year.ledger_charts import BalanceLine, FlowChart, 
 # No list of persons: the home page must be the same for whoever rebuilds it without the lists.
 _ASKED_ITEMS = ("distribution", "cadre_pay", "contracts", "projects", DEBTS)
 _MOST_QUESTIONS = 3
+_TWO_MONTHS = timedelta(days=62)
 
 
 class HomeMoney(NamedTuple):
@@ -30,6 +34,15 @@ class HomeMoney(NamedTuple):
     flows: FlowChart | None
     largest: Answer | None
     debt: ListLink | None
+    # The newest period's income and spending.
+    month: str = ""
+    # Says that no ledger has followed for months.
+    behind: str = ""
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """Return what stands beneath the balance."""
+        return self.balance.noting([self.behind]).remarks
 
 
 def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | None:
@@ -41,12 +54,18 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
         return None
     resources = village_data.items[ledger]
     summaries = [village_data.summaries[one.path] for one in resources if one.path in village_data.summaries]
+    period = summaries[-1].resource.period
+    books = Ledgers(village_data, [one.resource for one in summaries if one.resource.period == period])
+    income, expense = (rounded_amount(books.total(side)) for side in SIDES)
+    is_behind = resources[-1].period == period and village_data.is_past(period.end + _TWO_MONTHS)
     return HomeMoney(
         balance=answers["balance"],
         line=balance_line(summaries, village_data.covered_until),
         flows=recent_flows(village_data, ledger, summaries),
         largest=answers.get("largest"),
         debt=_debt(village_data),
+        month=_("收 {income}，支 {expense}").format(income=income, expense=expense),
+        behind=_("此后的账还没有公开。") if is_behind and not village_data.village.valid_to else "",
     )
 
 

@@ -39,12 +39,12 @@ from generator._internal.site.village.home_days import (
     near_day,
 )
 from generator._internal.site.village.home_money import HomeMoney, example_questions, home_money
+from generator._internal.site.village.home_subjects import home_subjects
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
 
 _MAX_RECENT = 5
 _MAX_NAMED_ITEMS = 3
-# Together with the ledger, the year and the calculator these fill three rows of three.
 _MAX_FEATURED = 6
 _CATEGORY_ICONS = {
     "finance": "book", "welfare": "care", "election": "vote", "rules": "rules", "projects": "road",
@@ -112,6 +112,7 @@ class HomeView:
     figures_url: str = ""
     punctuality_url: str = ""
     comparison_url: str = ""
+    subjects: tuple[tuple[str, str, ListLink], ...] = ()
 
 
 def home_page(village_data: VillageData, renderer: Renderer, view: HomeView) -> Page:
@@ -179,6 +180,7 @@ def home_view(
         and not checked_village.package.publications,
         names_missing=not cards and not held_back and not _has_overdue(village_data),
         money=money,
+        subjects=tuple(home_subjects(village_data, main_ledger_item(village_data))),
         days=(days := home_days(village_data)),
         days_in_view=in_view(village_data, days),
         questions=tuple(example_questions(village_data)),

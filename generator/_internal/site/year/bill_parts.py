@@ -117,6 +117,7 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     joined = sum((b.opening - a.closing for a, b in pairwise(totals)), ZERO)
     if has_gap or totals[0].opening + joined + sum(t.change for t in totals) != totals[-1].closing:
         return ((closing, yuan(totals[-1].closing)),)
+    closing = _("{day}账上有").format(day=month_day(last)) if last else closing
     since = month_day(before) if before.year == summaries[-1].resource.period.end.year else _("上年底")
     earlier = [] if summaries[0].resource.position else previous(village_data, summaries[0].resource)
     summary = village_data.summaries.get(earlier[0].path) if len(earlier) == 1 else None

@@ -6,15 +6,13 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator._internal.checks.arithmetic.balances import PeriodBalance
-from generator._internal.checks.arithmetic.stray_totals import entry_rows
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.time_spans import STATEMENTS, bill_url, year_span
 from generator._internal.site.answers.year_answers import year_remarks
-from generator._internal.site.ledger_summary import LedgerSummary, unit_of
+from generator._internal.site.ledger_summary import LedgerSummary, as_ledger, unit_of
 from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
@@ -64,11 +62,16 @@ def _ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
             if is_counted and not resource.item.is_private and money_factor(unit_of(resource)):
                 own.setdefault(resource.period.end.year, []).append(resource)
         by_year |= own
+    natures = {
+        name for items in village_data.config.catalogue.versions.values() for name in items[-1].natures
+    }
     return tuple(
         LedgerYear(
             year,
             resources[0].item.name,
-            tuple(village_data.summaries[r.path] for r in resources if not r.is_held_back),
+            tuple(
+                as_ledger(village_data.summaries[r.path], natures) for r in resources if not r.is_held_back
+            ),
             tuple(r for r in resources if r.is_held_back),
             bill_url(village_data, ledger, year),
             resources[0].item.name != STATEMENTS,
@@ -111,29 +114,11 @@ def left_out(village_data: VillageData, year: LedgerYear) -> Iterator[str]:
     yield from year_remarks(village_data, counted, year.held_back)[:1]
 
 
-def category_sums(
-    village_data: VillageData, summaries: Sequence[LedgerSummary], *, is_income: bool
-) -> list[tuple[str, Decimal]]:
+def category_sums(summaries: Sequence[LedgerSummary], *, is_income: bool) -> list[tuple[str, Decimal]]:
     """Return one side's categories with their sums in 元 over all entities, the largest first."""
     sums: dict[str, Decimal] = {}
     for summary in summaries:
         factor = money_factor(summary.unit) or 1
-        for category, value in _category_amounts(village_data, summary, is_income):
+        for (_entity, category), value in (summary.income_by if is_income else summary.expense_by).items():
             sums[category] = sums.get(category, ZERO) + factor * value
     return sorted(sums.items(), key=lambda entry: (-entry[1], entry[0]))
-
-
-def _category_amounts(
-    village_data: VillageData, summary: LedgerSummary, is_income: bool
-) -> Iterator[tuple[str, Decimal]]:
-    item, table = summary.resource.item, village_data.tables.get(summary.resource.path)
-    check = item.check(PeriodBalance)
-    if check is None or not check.kind or table is None:
-        sums = summary.income_by if is_income else summary.expense_by
-        for (_entity, category), value in sums.items():
-            yield category, value
-        return
-    kinds, labels, amounts = table.column(check.kind), table.column(check.label), table.amounts(check.amount)
-    for row in entry_rows(item, table):
-        if kinds[row] == (check.income if is_income else check.expense) and amounts[row]:
-            yield labels[row] or "", amounts[row]

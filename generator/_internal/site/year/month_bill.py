@@ -63,7 +63,7 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
     total = in_yuan(summary)
     largest = standing(listed_payments(village_data, [summary]))[:_LARGEST]
     categories = [
-        (translate_term(side), category_sums(village_data, [summary], is_income=is_income))
+        (translate_term(side), category_sums([summary], is_income=is_income))
         for side, is_income in ((summary.income, True), (summary.expense, False))
     ]
     year, url = resource.period.end.year, bill_of(village_data, resource)

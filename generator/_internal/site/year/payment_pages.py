@@ -60,7 +60,7 @@ class YearPayments:
         self.url = f"{year_url(village_data, year.year)}payments/"
         self.payments = listed_payments(village_data, year.summaries)
         self._is_complete = is_complete(village_data, [summary.resource for summary in year.summaries])
-        sums = category_sums(village_data, year.summaries, is_income=False) if self.payments else []
+        sums = category_sums(year.summaries, is_income=False) if self.payments else []
         self._anchors = {name: f"k{min(n, _MOST_KINDS - 1)}" for n, (name, _sum) in enumerate(sums)}
         self._guests = {
             row

@@ -15,6 +15,7 @@ from generator._internal.model.site import NavEntry, Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import largest_unsorted
+from generator._internal.site.answers.ledger_wording import yuan
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
@@ -34,7 +35,6 @@ from generator._internal.site.year.bill_parts import (
     payment_row,
     share_of,
     side_rows,
-    yuan,
 )
 from generator._internal.site.year.ledger_charts import FlowChart, flow_chart, in_yuan
 from generator._internal.site.year.ledger_icons import icon_of
@@ -46,6 +46,7 @@ from generator._internal.site.year.ledger_year import (
     span_of,
     year_url,
 )
+from generator._internal.site.year.passing_money import passing_remarks, passing_sums
 from generator._internal.site.year.payment_pages import GUESTS, YearPayments
 from generator._internal.site.year.year_projects import YearProjects, year_projects
 
@@ -205,7 +206,7 @@ def _lead(village_data: VillageData, year: LedgerYear, span: str, item_title: st
         heading=_("一共支出"),
         value=year.expense,
         unit=YUAN,
-    )
+    ).noting((*left_out(village_data, year), *passing_remarks(passing_sums(year.summaries))))
 
 
 def _name(village_data: VillageData) -> str:
@@ -224,7 +225,7 @@ def _bill_title(year: LedgerYear) -> str:
 
 def _categories(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> Iterator[CategoryBars]:
     earned, spent = (
-        [entry for entry in category_sums(village_data, year.summaries, is_income=side) if entry[1]]
+        [entry for entry in category_sums(year.summaries, is_income=side) if entry[1]]
         for side in (True, False)
     )
     tables = [summary.resource.table for summary in year.summaries]

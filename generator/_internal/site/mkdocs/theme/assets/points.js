@@ -32,7 +32,7 @@
 
   // A bill's largest payments stand in a card of their own, which speaks for the answer.
   function linesOf(card, isShared) {
-    var box = card.querySelector(".fat") && all("[data-largest]", article)[0] || card, lines = all("[data-line]", box);
+    var box = card.querySelector(".fat") && all("[data-largest]", article)[0] || card, lines = all("[data-line]", card.dataset.lines ? article.querySelector(card.dataset.lines) : box);
     if (box !== card) lines = lines.slice(0, HEARD_LINES);
     if (isList || isShared && box.dataset.answer === "private") lines = [];
     return {
