@@ -25,8 +25,7 @@ from generator._internal.model.flag import Flag, NotCompared, in_file_order
 
 # In 元, where the county sets no ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)
-# A flag lists its rows beside its message; a note has only its sentence.
-_MOST_NAMED, MOST_NOTED = 8, 40
+_MOST_NAMED = 8
 # These say when something should happen, not that it did.
 _DUE_DAYS = ("约定付款日", "约定日", "到期日")
 _Fact = TypeVar("_Fact")
@@ -41,7 +40,6 @@ class RedFlag(ABC):
     run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
     without the private content folder. It runs without the items that it ``also_reads``, and says so if
     one of them is held back, or one that is read with them (``items_read``).
-    With ``looks_back``, a row is compared with at most so many earlier ones.
     Only if it ``reads_parties`` do unused lines of payees make its flags uncertain: those of any later
     month, or only up to ``parties_ahead`` days after a flag's last table.
     """
@@ -60,7 +58,6 @@ class RedFlag(ABC):
     names_persons: ClassVar[bool] = False
     reads_parties: ClassVar[bool] = True
     parties_ahead: ClassVar[int | None] = None
-    looks_back: ClassVar[int] = 0
 
     # No dataclass: making sixty of those would delay every build that has a changed row.
     def __init__(self, **numbers: object) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 from decimal import Decimal
 from functools import cached_property, partial
 from math import inf
@@ -22,6 +23,7 @@ from generator._internal.model.table import ZERO
 Shares = dict[LedgerEntry, Decimal]
 # These go with a contract or a loan, and are no part of its sum.
 _BESIDE = ("利息", "税费")
+_MONTH = timedelta(31)
 
 
 @dataclass(slots=True, eq=False)
@@ -56,11 +58,21 @@ class BookedSum:
         if one.kind is RENT and 12 * (self.booked + total(self.pooled)) >= one.amount:
             # Rent that comes in parts may come in any month since it was let.
             since = min(since, max(one.start, one.row.day("开始日") or one.start))
-            # The next part may have come between the ledger's last day and the table's.
-            if any(entry.amount == self.missing for entry in (*self.entries, *self.pooled)):
+            if self._is_next_part(books):
                 until = max(until, drawn_up(books, one.row))
         is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
         return books.covers(since, until) and not is_broken
+
+    def _is_next_part(self, books: Books) -> bool:
+        """Return whether the missing rent is a part that fell due about the months not yet filed."""
+        row = self.stated.row
+        days = [entry.day for entry in (*self.entries, *self.pooled) if entry.amount == self.missing]
+        if not days:
+            return False
+        due = max(days) + timedelta(
+            int(365 * self.missing / max(row.number("年租金") or 0, self.stated.amount))
+        )
+        return books.last_day - _MONTH <= due <= drawn_up(books, row) + _MONTH
 
 
 def total(shares: Mapping[LedgerEntry, Decimal]) -> Decimal:

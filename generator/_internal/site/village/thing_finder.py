@@ -177,11 +177,6 @@ class Things:
                 rows.setdefault((entry.resource.item.name, name), []).append(entry)
         return rows
 
-    def has_namesake(self, thing: Thing) -> bool:
-        """Return whether another thing of its item has, or had, the same name."""
-        rows = self._by_name.get((thing.id[0], thing.title), ())
-        return len(rows) > sum(one.text("lead") == thing.title for one in thing.own)
-
     @property
     def held(self) -> Iterator[tuple[ThingId, Resource]]:
         """Yield the things that only held-back tables list, so that their addresses keep working."""

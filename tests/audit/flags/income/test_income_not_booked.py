@@ -79,6 +79,13 @@ def test_the_next_part_of_a_rent_may_be_in_a_month_that_is_not_yet_filed(tmp_pat
     ]
 
 
+@pytest.mark.parametrize("first_half", ["2026-02-06", "2026-10-06"])
+def test_a_half_that_is_not_due_in_the_unfiled_month_is_missing(tmp_path, first_half):
+    books = books_of(tmp_path, RENT | ledger(paid(4000, day=first_half), end="2026-11"))
+
+    assert outcome(IncomeNotBooked(), books) == ["flag 4000"]
+
+
 def test_many_equal_rents_each_need_an_entry_of_their_own(tmp_path):
     rows = [f"2026-{number},鱼塘,养殖户,800" for number in range(41)]
     books = village(tmp_path, {"contracts/2026.csv": contracts(*rows)}, *[paid(800, "")] * 40)
