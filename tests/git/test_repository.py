@@ -108,3 +108,20 @@ def test_an_unknown_commit_is_a_broken_set_up(repository: Repository):
     assert repository.find("nowhere") is None
     with pytest.raises(SetupError, match="没有提交"):
         repository.tip("nowhere")
+
+
+def test_a_branch_that_another_program_moves_packs_or_deletes_is_seen_at_once(tmp_path: Path):
+    repo = Repo(tmp_path / "own")
+    first, repository = repo.commit(), Repository(repo.root)
+
+    def seen() -> tuple[str, str | None, str | None]:
+        return repository.branch(), repository.find("HEAD"), repository.find("refs/heads/main")
+
+    assert seen() == seen() == ("refs/heads/main", first, first)
+    second = repo.commit()
+    assert seen() == ("refs/heads/main", second, second)
+    repo.git("checkout", "--quiet", "-b", "other", first)
+    repo.git("pack-refs", "--all")
+    assert seen() == ("refs/heads/other", first, second)
+    repo.git("branch", "-D", "main")
+    assert seen() == ("refs/heads/other", first, None)

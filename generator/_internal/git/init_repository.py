@@ -48,11 +48,11 @@ def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
     return git_text(root, "rev-parse", "HEAD")
 
 
-def author_options(root: Path) -> tuple[str, ...]:
+def author_options(root: Path, role: str = "") -> tuple[str, ...]:
     """Return git's options that name a role as the author, where no user is configured."""
     if git_output(root, "config", "user.email"):
         return ()
-    name = os.environ.get("GIT_AUTHOR_NAME") or _("县管理员")
+    name = role or os.environ.get("GIT_AUTHOR_NAME") or _("县管理员")
     return ("-c", f"user.name={name}", "-c", "user.email=role@desk.invalid")
 
 

@@ -298,3 +298,8 @@ def stored_setting(repository: Path, name: str) -> str:
     # By its file, since git does not open another user's repository for root.
     file = repository.absolute() / "config"
     return git_output(Path(file.anchor), "config", "--file", str(file), f"cunwu.{name}") or ""
+
+
+def commit_of(repo_root: Path, ref: str) -> str | None:
+    """Return the commit that ``ref`` names, or None."""
+    return git_output(repo_root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{ref}^{{commit}}")

@@ -24,6 +24,12 @@ def ref_stamp(store: Path, *folders: str) -> object:
     return head, tip, file_stamp(store / "packed-refs"), *(_listing(store / folder) for folder in folders)
 
 
+def loose_ref(store: Path, name: str) -> str:
+    """Return what the file of HEAD or of a full ref names, an object or another ref; "" if there is none."""
+    content = _content(store / name) if name == "HEAD" or name.startswith("refs/") else b""
+    return os.fsdecode(content.removeprefix(b"ref: ").strip())
+
+
 def file_stamp(path: Path) -> tuple[int, ...]:
     """Return a value that changes when a file is written or replaced; () where there is none."""
     try:

@@ -12,6 +12,8 @@ from pathlib import Path
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.commit_signatures import signed_commit, signer_of
 from generator._internal.git.parse_raw_log import read_changes
+from generator._internal.git.queries import commit_of
+from generator._internal.git.ref_stamp import loose_ref
 from generator._internal.git.run_git import git_output, git_text, has_git, run_git, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -98,6 +100,9 @@ class Repository:
             raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
         self.repo_root = repo_root
         self.store = Path(git_text(repo_root, "rev-parse", "--absolute-git-dir"))
+        # Git's last answers, which hold while its files say the same: a hand-in asks dozens of times.
+        self._branch: str | None = None
+        self._tips: dict[str, str] = {}
 
     def branch(self) -> str:
         """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
@@ -108,7 +113,9 @@ class Repository:
                     "{folder} 里有没做完的 git 操作（合并或变基），请管理员先完成或取消，再来提交。"
                 ).format(folder=self.repo_root.name)
             )
-        branch = git_output(self.repo_root, "symbolic-ref", "--quiet", "HEAD")
+        branch = self._branch
+        if branch != loose_ref(self.store, "HEAD"):
+            branch = self._branch = git_output(self.repo_root, "symbolic-ref", "--quiet", "HEAD")
         if branch is None:
             raise GitRefusedError(
                 detail=_(
@@ -126,9 +133,14 @@ class Repository:
 
     def find(self, name: str) -> str | None:
         """Return the full id of the commit called ``name``, or None."""
-        return git_output(
-            self.repo_root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}"
-        )
+        stored = loose_ref(self.store, name)
+        stored = loose_ref(self.store, stored) or stored
+        if self._tips.get(name) == stored:
+            return stored
+        commit = commit_of(self.repo_root, name)
+        if commit == stored:
+            self._tips[name] = stored
+        return commit
 
     def tip(self, name: str) -> str:
         """Return the full id of the commit called ``name``; SetupError where there is none."""

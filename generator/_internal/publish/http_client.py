@@ -81,4 +81,5 @@ def http_request(
 
 
 def is_web_address(address: str) -> bool:
+    """Return whether ``address`` is read over HTTP."""
     return urllib.parse.urlsplit(address).scheme in ("http", "https")

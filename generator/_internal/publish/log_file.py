@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from pathlib import Path
 
+from generator._internal.git.init_repository import author_options
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator._internal.git.purge.purge_record import ALLOWED, read_purge_record, verify_record
 from generator._internal.git.remote.remote_sync import remote_of, upstream_branch, with_prompts
@@ -285,7 +286,9 @@ def commit_lines(root: Path, number: int) -> None:
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
-        git_text(root, *_identity(root), "commit", "--quiet", "--message", message, "--", _FILES)
+        git_text(
+            root, *author_options(root, _("发布")), "commit", "--quiet", "--message", message, "--", _FILES
+        )
 
 
 def push_lines(root: Path, remote: str, upstream: str) -> None:
@@ -297,14 +300,7 @@ def push_lines(root: Path, remote: str, upstream: str) -> None:
         if not push.returncode:
             return
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
-        if try_git(root, *_identity(root), *pull, extra=with_prompts()).returncode:
+        if try_git(root, *author_options(root, _("发布")), *pull, extra=with_prompts()).returncode:
             try_git(root, "rebase", "--abort")
             break
     raise HaltError(git_error_message(push.stderr))
-
-
-def _identity(root: Path) -> tuple[str, ...]:
-    """Return git's options for an account without a name, as most on servers are."""
-    if git_output(root, "config", "user.email"):
-        return ()
-    return ("-c", "user.name=" + _("发布"), "-c", "user.email=role@desk.invalid")

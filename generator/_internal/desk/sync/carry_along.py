@@ -13,9 +13,9 @@ from pathlib import Path
 from generator._internal.config.settings import Settings
 from generator._internal.desk.sync.left_behind import off_main, unsaved_files
 from generator._internal.git.init_repository import init_repository
-from generator._internal.git.queries import reaches
+from generator._internal.git.queries import commit_of, reaches
 from generator._internal.git.remote.carried_note import note_carried
-from generator._internal.git.remote.catch_up import catch_up, commit_of, left_out_by_restore
+from generator._internal.git.remote.catch_up import catch_up, left_out_by_restore
 from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.receipt_refs import (
     RECEIPTS,

@@ -9,8 +9,9 @@ from generator._internal.config.settings import load_settings
 from generator._internal.desk.sync.carry_along import CarryAlong, lists_address
 from generator._internal.desk.sync.left_behind import left_behind, off_main
 from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.queries import commit_of
 from generator._internal.git.remote.carried_note import forget_carried
-from generator._internal.git.remote.catch_up import catch_up, commit_of
+from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.push_outcome import Outcome, lacks_backup, read_outcome, without_status
 from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote

@@ -14,7 +14,7 @@ from generator._internal.git.purge.purge_record import (
     read_purge_record,
     verify_record,
 )
-from generator._internal.git.queries import list_changes, reaches
+from generator._internal.git.queries import commit_of, list_changes, reaches
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text
 from generator._internal.model.finding import Finding, Place, SetupError
@@ -69,7 +69,7 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     repo_root = Path(git_output(repo_root, "rev-parse", "--absolute-git-dir", in_hook=True) or repo_root)
     if not new.strip("0") or new.startswith("-") or old.startswith("-"):
         return pushed, []
-    has_base = bool(old.strip("0.")) and _is_stored(repo_root, old)
+    has_base = bool(old.strip("0.") and commit_of(repo_root, old))
     if has_base and not reaches(repo_root, new, old):
         for record in proved_records(repo_root, new, old):
             after = record.commits.get(old, "")
@@ -77,7 +77,7 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
                 old, pushed = after, f"{after}..{new}"
                 break
     records = proved_records(repo_root, "HEAD", "HEAD")
-    if not records or not _is_stored(repo_root, new):
+    if not records or not commit_of(repo_root, new):
         return pushed, []
     return pushed, list(_reintroduced(repo_root, records, [new, f"^{old if has_base else 'HEAD'}"]))
 
@@ -154,7 +154,3 @@ def prune(repo_root: Path) -> None:
 def git_folder(repo_root: Path) -> Path:
     """Return the folder in which git keeps the repository around ``repo_root``."""
     return Path(git_output(repo_root, "rev-parse", "--absolute-git-dir") or repo_root)
-
-
-def _is_stored(repo_root: Path, commit: str) -> bool:
-    return git_output(repo_root, "rev-parse", "--verify", "--quiet", f"{commit}^{{commit}}") is not None

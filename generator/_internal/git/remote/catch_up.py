@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator._internal.git.init_repository import author_options
-from generator._internal.git.queries import reaches
+from generator._internal.git.queries import commit_of, reaches
 from generator._internal.git.run_git import git_lines, git_output, last_line, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
@@ -14,11 +14,6 @@ from generator._internal.model.publication_log import PURGES
 # The private repository of lists of persons is restored from a backup without its history. Its first commit
 # then names, by this trailer, the one it replaces.
 CONTINUES = "Continues"
-
-
-def commit_of(repo_root: Path, ref: str) -> str | None:
-    """Return the commit that ``ref`` names, or None."""
-    return git_output(repo_root, "rev-parse", "--verify", "--quiet", f"{ref}^{{commit}}")
 
 
 def catch_up(repo_root: Path, theirs: str) -> None:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 
+from generator._internal.git.init_repository import author_options
 from generator._internal.git.run_git import git_output, git_text, try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -71,7 +72,14 @@ def copy_to_branch(
         changed = len((git_output(root, "ls-tree", "-r", "--name-only", tree) or "").split("\n"))
     parents = ("-p", before) if before and not forgets else ()
     commit = git_text(
-        root, *_author_options(root), "commit-tree", tree, *parents, "-F", "-", content=message.encode()
+        root,
+        *author_options(root, _("发布")),
+        "commit-tree",
+        tree,
+        *parents,
+        "-F",
+        "-",
+        content=message.encode(),
     )
     if remote:
         lease = (f"--force-with-lease={ref}:{before}",) if forgets else ()
@@ -103,12 +111,6 @@ def _branch_head(root: Path, ref: str, remote: str) -> str:
     if tip:
         git_text(root, "fetch", "--quiet", "--no-write-fetch-head", "--", remote, tip)
     return tip
-
-
-def _author_options(root: Path) -> tuple[str, ...]:
-    if git_output(root, "config", "user.email"):
-        return ()
-    return ("-c", f"user.name={_('发布')}", "-c", "user.email=role@desk.invalid")
 
 
 def hash_files(root: Path, folder: Path, paths: Iterable[str]) -> dict[str, str]:

@@ -6,8 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
-from generator._internal.git.queries import reaches
-from generator._internal.git.remote.catch_up import commit_of
+from generator._internal.git.queries import commit_of, reaches
 from generator._internal.git.remote.remote_sync import PushResult
 
 _TRIES = 5

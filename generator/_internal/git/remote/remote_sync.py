@@ -9,7 +9,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator._internal.git.remote.remotes import list_remotes
 from generator._internal.git.run_git import git_lines, git_output, try_git
 
 # Signals to the pre-push hook that lists and receipts have been sent.
@@ -51,8 +50,7 @@ def remote_of(repo_root: Path, branch: str) -> str | None:
     """Return the remote to which ``branch`` (its full name) belongs, or the only one there is, or None."""
     name = branch.removeprefix("refs/heads/")
     chosen = git_output(repo_root, "config", "--get", f"branch.{name}.remote")
-    configured = tuple(dict.fromkeys(remote.name for remote in list_remotes(repo_root)))
-    remotes = [remote for remote in git_lines(repo_root, "remote") if remote in configured]
+    remotes = git_lines(repo_root, "remote")
     if chosen in remotes:
         return chosen
     return remotes[0] if len(remotes) == 1 else None
