@@ -32,6 +32,7 @@ from generator._internal.records.csv_file import saved_table
 from generator._internal.records.full_form import full_form
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import format_of
 
 # The tables of one version by part.
 Tables = Mapping[str, TextTable]
@@ -119,7 +120,7 @@ def _schemas(
 
 def _is_of_facts(subject: RecordPath) -> bool:
     is_list = subject.item is not None and subject.item.is_private
-    return is_list or not subject.path.lower().endswith(".csv")
+    return is_list or format_of(subject.path) != "csv"
 
 
 def tables_by_part(
@@ -142,7 +143,7 @@ def tables_by_part(
     except TextProblem as problem:
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
     is_list = subject.item is not None and subject.item.is_private
-    if not subject.path.lower().endswith(".csv"):
+    if format_of(subject.path) != "csv":
         return {} if is_list else _document(text, subject.item)
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
     is_plain = looks_canonical(text, subject.schema)

@@ -23,11 +23,16 @@ def find_heading(text: str) -> tuple[str, int] | None:
     return widest[1:] if widest else None
 
 
-def _label_rows(text: str, separator: str) -> Iterator[tuple[int, str, int]]:
+def early_rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
+    """Yield the index and the filled cells of each row that is early enough to be the heading."""
     rows = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
     filled = ((index, list(filter(None, map(str.strip, row)))) for index, row in enumerate(rows))
+    return islice((row for row in filled if row[1]), _HEAD_ROWS)
+
+
+def _label_rows(text: str, separator: str) -> Iterator[tuple[int, str, int]]:
     widest = 0
-    for index, cells in islice((row for row in filled if row[1]), _HEAD_ROWS):
+    for index, cells in early_rows(text, separator):
         if any(map(_FIGURE.fullmatch, cells)):
             widest = max(widest, len(cells))
         # A title may have a date in a cell of its own, but it is narrower than the heading.

@@ -17,15 +17,14 @@ from generator._internal.commands.common_options import root_option
 from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
 from generator._internal.diff.running_numbers import has_running_number
-from generator._internal.formats.cells.header_names import digits_asked
-from generator._internal.formats.cells.normalise_label import without_brackets
-from generator._internal.formats.cells.text_file import TextProblem, read_text_grid
+from generator._internal.formats.cells.header_names import Vocabulary, digits_asked
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.programs.server_user import require_owner
+from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.find_files import list_files, walk_county
-from generator._internal.records.full_form import names_by_key
+from generator._internal.records.saved.sheet import UnreadableError, read_sheet
 from generator._internal.records.source_file import SourceFile
 from generator._internal.system.atomic_write import write_atomic
 
@@ -89,17 +88,12 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
 def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
     """Return the headings of a table as its clerk wrote them, without that of attached receipts."""
     content = file.read()
+    text, vocabulary = decode_csv(content, "") if isinstance(content, bytes) else "", Vocabulary(schema)
     try:
-        rows = read_text_grid(content, "")[1].rows if isinstance(content, bytes) else ()
-    except TextProblem:
+        labels = read_sheet(text, "", vocabulary).heading[1] if isinstance(text, str) else []
+    except UnreadableError:
         return []
-    known = {
-        key for key, name in names_by_key(schema).items() if schema.field_named(name) in schema.filled_in
-    }
-    headings = (
-        [cell.text.strip() for cell in row if without_brackets(cell.text)[0] in known] for row in rows
-    )
-    return max(headings, key=len, default=[])
+    return [label.strip() for label in labels if vocabulary.field_called(label) in schema.filled_in]
 
 
 def _short_outline(item: DisclosureItem) -> Iterator[str]:

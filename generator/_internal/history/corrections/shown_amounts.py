@@ -30,6 +30,7 @@ from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.record_path import RecordPath, shown_subject
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 
@@ -131,7 +132,7 @@ class ShownAmounts:
         readers: dict[int, TableReader] = {}
         for record, content in self._files(items, line):
             subject = shown_subject(f"{self._package.village.folder}/{record}", self._config)
-            if subject.item is not None and record.lower().endswith(".csv"):
+            if subject.item is not None and format_of(record) == "csv":
                 if id(subject.item) not in readers:
                     readers[id(subject.item)] = TableReader(subject.item.schema)
                 # A lost version is unreadable, and so leaves the periods after it unknown.

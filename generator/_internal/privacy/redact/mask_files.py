@@ -10,6 +10,7 @@ from generator._internal.formats.text_piece import Piece
 from generator._internal.privacy.detectors.named_facts import IsAllowed, hits_beside, masked_cells
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.privacy.leaks import Match
+from generator._internal.records.stored_files import format_of
 
 _BOM = "\ufeff"
 
@@ -20,9 +21,7 @@ def masked_file(name: str, content: bytes, is_allowed: IsAllowed) -> bytes | Non
     if text is None:
         return None
     text = text.removeprefix(_BOM)
-    masked = (
-        _masked_csv(text, is_allowed) if name.lower().endswith(".csv") else _masked_yaml(text, is_allowed)
-    )
+    masked = _masked_csv(text, is_allowed) if format_of(name) == "csv" else _masked_yaml(text, is_allowed)
     if masked is None or masked == text:
         return None if masked is None else content
     return encoded_like(masked, content)

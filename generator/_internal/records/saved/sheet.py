@@ -6,16 +6,15 @@ import csv
 import io
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import islice
 
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.text_file import ROW_LIMIT
+from generator._internal.formats.csv_layout import early_rows
 from generator._internal.model.finding import Finding, Place
 
 # A row that is not blank, with its line as a spreadsheet counts it.
 Line = tuple[int, list[str]]
 _SEPARATORS = ",\t;，|"
-_HEAD_ROWS = 20
 _HEAD_CHARACTERS = 100_000
 _LONGEST_HEADING = 60
 
@@ -64,14 +63,9 @@ def _headings(text: str, vocabulary: Vocabulary) -> Iterator[tuple[int, str, int
     """Yield how many columns each early row names, with the separator and the row's index."""
     for separator in _SEPARATORS:
         if separator == "," or separator in text:
-            rows = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
-            for index, row in enumerate(islice(filter(_is_filled, rows), _HEAD_ROWS)):
+            for index, (_line, row) in enumerate(early_rows(text, separator)):
                 fields = (vocabulary.field_called(cell) for cell in row if len(cell) < _LONGEST_HEADING)
                 yield len({field.name for field in fields if field}), separator, index
-
-
-def _is_filled(row: list[str]) -> bool:
-    return bool("".join(row).strip())
 
 
 def _filled_rows(text: str, separator: str, file: str) -> tuple[list[Line], int]:
@@ -85,7 +79,7 @@ def _filled_rows(text: str, separator: str, file: str) -> tuple[list[Line], int]
     line = 0
     try:
         for line, row in enumerate(reader, start=1):
-            if _is_filled(row):
+            if "".join(row).strip():
                 rows.append((line, row))
                 if len(rows) > ROW_LIMIT:
                     raise UnreadableError("rows-too-many", Place(file, line), limit=ROW_LIMIT)

@@ -27,6 +27,7 @@ from generator._internal.privacy.redact.expire_lists import last_days_of_files
 from generator._internal.programs.restic import Restic, without_password
 from generator._internal.records.find_files import FLAG_LOG, LINKS, walk_county
 from generator._internal.records.receipt_store import ReceiptFolder, look_up, stored_of
+from generator._internal.records.stored_files import format_of
 from generator._internal.server.backups import backup_state as parts
 from generator._internal.server.backups.backup_state import BackupOutcome, read_outcome, tip_of, write_outcome
 from generator._internal.server.backups.former_places import SETTING as FORMER_PLACES
@@ -220,7 +221,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
 def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
     """Delete the files below ``stage`` whose last day is over; return how many lists they were."""
     over = [stage / name for name, day in last_days.items() if date.fromisoformat(day) < today]
-    count = sum(path.suffix.lower() == ".csv" and path.exists() for path in over)
+    count = sum(format_of(path.name) == "csv" and path.exists() for path in over)
     for path in over:
         path.unlink(missing_ok=True)
     return count

@@ -30,6 +30,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.extractors.yaml_text import read_yaml_text
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.stored_files import format_of
 from generator._internal.system.console import Console
 from generator._internal.system.parallel_map import parallel_map
 
@@ -124,11 +125,11 @@ def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
 
 def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> Iterator[str]:
     """Yield the positions in a table or a document whose text, once it is read, holds a value."""
-    is_record = path.suffix.lower() in (".csv", ".yaml", ".yml") and path.is_file()
+    is_record = format_of(path.name) in ("csv", "yaml") and path.is_file()
     text = decode_or_none(path.read_bytes()) if is_record and patterns.values else None
     if text is None:
         return
-    if path.suffix.lower() != ".csv":
+    if format_of(path.name) != "csv":
         for scalar in read_yaml_text(text):
             if isinstance(scalar, Piece) and patterns.are_shown_in(scalar.text):
                 yield _format_location(display_path, scalar.line)

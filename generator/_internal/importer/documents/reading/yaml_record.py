@@ -9,6 +9,7 @@ from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.document_file import read_document
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 
@@ -27,7 +28,7 @@ class YamlRecord(NamedTuple):
 
 def is_yaml(name: str) -> bool:
     """Return whether a file is named as YAML."""
-    return name.lower().endswith((".yaml", ".yml"))
+    return format_of(name) == "yaml"
 
 
 def read_record(file: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> YamlRecord | None:
