@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.sample import copy_sample, lean_sample
+from tests.support.sample import copy_sample, lean_sample, since_august
 
 
 @pytest.fixture
@@ -17,4 +17,4 @@ def county(tmp_path: Path) -> Path:
 @pytest.fixture
 def small(tmp_path: Path) -> Path:
     """Return one village of the sample with its ledgers and subsidies alone, which is soon built."""
-    return lean_sample(tmp_path / "county", "finance", "subsidy")
+    return since_august(lean_sample(tmp_path / "county", "finance", "subsidy"), "2026-03")

@@ -66,14 +66,14 @@ def test_paths_narrow_what_is_reported(county):
     assert {finding["file"] for finding in json.loads(there.stdout)} == {LEDGER}
 
 
-def test_many_findings_of_one_kind_are_counted_and_never_dropped_in_silence(county):
-    path = county / LEDGER
+def test_many_findings_of_one_kind_are_counted_and_never_dropped_in_silence(small):
+    path = small / LEDGER
     rows = path.read_text(encoding="utf-8").split("\n")
     rows[2:] = [row.replace("银行", "银") for row in rows[2:]]
     path.write_text("\n".join(rows), encoding="utf-8", newline="")
 
-    short = cunwu("check", LEDGER, "--root", county).stdout
-    long = cunwu("check", LEDGER, "--root", county, "--all").stdout
+    short = cunwu("check", LEDGER, "--root", small).stdout
+    long = cunwu("check", LEDGER, "--root", small, "--all").stdout
 
     everything = long.count("不在可选的内容里")
     assert everything > 20
@@ -81,20 +81,20 @@ def test_many_findings_of_one_kind_are_counted_and_never_dropped_in_silence(coun
     assert f"同类的还有 {everything - 20} 处没有列出 [cell-enum]" in short
 
 
-def test_a_path_that_is_not_there_is_a_usage_error(county):
-    done = cunwu("check", "content/nowhere", "--root", county)
+def test_a_path_that_is_not_there_is_a_usage_error(small):
+    done = cunwu("check", "content/nowhere", "--root", small)
 
     assert done.returncode == 2
     assert "找不到 content/nowhere" in done.stderr
 
 
-def test_a_broken_setting_is_one_message_that_names_file_line_and_key(county):
-    path = county / "site_config/county.yaml"
+def test_a_broken_setting_is_one_message_that_names_file_line_and_key(small):
+    path = small / "site_config/county.yaml"
     path.write_text(
         path.read_text(encoding="utf-8").replace("disclosure_start", "disclosure_strat"), encoding="utf-8"
     )
 
-    done = cunwu("check", "--root", county)
+    done = cunwu("check", "--root", small)
 
     assert done.returncode == 3
     assert len(done.stderr.strip().splitlines()) == 1
@@ -102,10 +102,10 @@ def test_a_broken_setting_is_one_message_that_names_file_line_and_key(county):
     assert "Traceback" not in done.stderr
 
 
-def test_check_reports_that_a_county_has_no_private_folder(county):
-    shutil.rmtree(county / "content_private")
+def test_check_reports_that_a_county_has_no_private_folder(small):
+    shutil.rmtree(small / "content_private")
 
-    done = cunwu("check", "--root", county)
+    done = cunwu("check", "--root", small)
 
     assert done.returncode == 0
     assert done.stderr == "这里没有名单的仓库，不查名单\n"

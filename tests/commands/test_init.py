@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.cli import cunwu
 from tests.support.wheel import without_source
 
 
@@ -120,22 +121,22 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     assert "本县改过" in done.stdout
 
 
-def test_a_county_is_made_from_options(installed: Path, tmp_path: Path):
+def test_a_county_is_made_from_options(tmp_path: Path):
     words = ("--code", "500199", "--name", "某某县", "--township", "清溪镇=500199101")
 
-    done = run(installed, "init", "county", *words, "--host", "gitlab", cwd=tmp_path)
+    done = cunwu("init", "county", *words, "--host", "gitlab", cwd=tmp_path)
 
     assert done.returncode == 0, done.stderr
     county = tmp_path / "county"
-    assert run(installed, "check", cwd=county).returncode == 0
+    assert cunwu("check", cwd=county).returncode == 0
     settings = (county / "site_config/county.yaml").read_text(encoding="utf-8")
     assert 'code: "500199000000"' in settings and "profile: chongqing" in settings
     assert (tmp_path / "county-private/.git").is_dir()
     assert (county / "content/qingxi/township.yaml").is_file()
     assert not (county / ".github").exists()
-    made = run(installed, "new-village", "qingxi", "shan", "山村", "500199101201", cwd=county)
+    made = cunwu("new-village", "qingxi", "shan", "山村", "500199101201", cwd=county)
     assert made.returncode == 0, made.stderr
-    assert run(installed, "check", cwd=county).returncode == 0
+    assert cunwu("check", cwd=county).returncode == 0
 
 
 @pytest.mark.parametrize(
@@ -148,19 +149,19 @@ def test_a_county_is_made_from_options(installed: Path, tmp_path: Path):
         (("--code", "999900", "--name", "县", "--private", "county/lists"), "不能放在公开的仓库里面"),
     ],
 )
-def test_half_an_answer_makes_nothing(installed: Path, tmp_path: Path, words: tuple[str, ...], problem: str):
-    done = run(installed, "init", "county", *words, cwd=tmp_path)
+def test_half_an_answer_makes_nothing(tmp_path: Path, words: tuple[str, ...], problem: str):
+    done = cunwu("init", "county", *words, cwd=tmp_path)
 
     assert done.returncode == 2
     assert problem in done.stderr
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_folder_that_holds_something_is_left_alone(installed: Path, tmp_path: Path):
+def test_a_folder_that_holds_something_is_left_alone(tmp_path: Path):
     (tmp_path / "county").mkdir()
     (tmp_path / "county" / "notes.txt").write_text("x", encoding="utf-8")
 
-    done = run(installed, "init", "county", cwd=tmp_path)
+    done = cunwu("init", "county", cwd=tmp_path)
 
     assert done.returncode == 3
     assert [path.name for path in (tmp_path / "county").iterdir()] == ["notes.txt"]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import git
-from tests.support.sample import lean_sample, tree
+from tests.support.sample import lean_sample, since_august, tree
 
 VILLAGE = "content/qingxi/qingshi"
 LEDGER, MINUTES = f"{VILLAGE}/finance/2026-09.csv", f"{VILLAGE}/meeting/2026-06-26.yaml"
@@ -30,7 +30,7 @@ def names_below(folder: Path) -> set[tuple[str, str]]:
 
 
 def test_no_page_download_correction_or_export_shows_them_and_the_table_stays_up(tmp_path: Path):
-    root = lean_sample(tmp_path / "county", "finance", "meeting")
+    root = since_august(lean_sample(tmp_path / "county", "finance", "meeting"))
     (root / ".gitignore").write_text("/site*/\n!/site_config/\n/build/\n/content_private/\n/receipts/\n")
     change(root, LEDGER, "印制法律宣传单", "慰问李四癌症")
     change(root, LEDGER, "公厕疏通", "五保户王秀英丧葬费")
@@ -60,7 +60,7 @@ def test_no_page_download_correction_or_export_shows_them_and_the_table_stays_up
 
 
 def test_an_allowed_name_is_shown_until_the_last_day_of_its_allowance(tmp_path: Path):
-    root = lean_sample(tmp_path / "county", "finance")
+    root = since_august(lean_sample(tmp_path / "county", "finance"))
     change(root, LEDGER, "印制法律宣传单", "慰问李四癌症")
     entry = f'{{file: {LEDGER}, kind: health, reason: 本人要求公开, role: 镇纪委, until: "2026-11-27"}}'
     (root / "site_config/privacy_allow.yaml").write_text(f"allow:\n  - {entry}\n", encoding="utf-8")

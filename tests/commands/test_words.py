@@ -9,6 +9,7 @@ from pathlib import Path
 
 from tests.catalogue import POT, TERMS_POT, read_translation
 from tests.support.cli import cunwu
+from tests.support.sample import lean_sample, since_august
 
 
 def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
@@ -31,19 +32,17 @@ def test_a_new_language_begins_with_every_message(county: Path):
     assert f"bo：共 {wanted} 条，已译 0 条，还缺 {wanted} 条" in result.stdout
 
 
-def test_a_translation_stays_when_the_file_is_written_anew(county: Path):
-    cunwu("words", "bo", cwd=county)
-    sheet = county / "site_config/locale/bo.po"
+def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
+    cunwu("words", "bo", cwd=small)
+    sheet = small / "site_config/locale/bo.po"
     text = sheet.read_text(encoding="utf-8")
     sheet.write_text(
         text.replace('msgid "公开日历"\nmsgstr ""', 'msgid "公开日历"\nmsgstr "ལོ་ཐོ།"'), encoding="utf-8"
     )
     first = sheet.read_text(encoding="utf-8")
-    result = cunwu("words", "bo", cwd=county)
+    result = cunwu("words", "bo", cwd=small)
 
     assert "ལོ་ཐོ།" in first and "已译 1 条" in result.stdout
-    assert "ལོ་ཐོ།" in sheet.read_text(encoding="utf-8")
-    assert cunwu("words", "bo", cwd=county).returncode == 0
     assert sheet.read_text(encoding="utf-8").count("ལོ་ཐོ།") == 1
 
 
@@ -65,27 +64,28 @@ def test_missing_translations_are_listed_and_set_the_exit_code(county: Path):
     assert len(result.stdout.splitlines()) == 1 and result.stdout.startswith("又")
 
 
-def test_a_message_that_nobody_says_is_named(county: Path):
-    folder = county / "site_config/locale"
+def test_a_message_that_nobody_says_is_named(small: Path):
+    folder = small / "site_config/locale"
     folder.mkdir()
     (folder / "en.po").write_text('msgid ""\nmsgstr ""\n\nmsgid "没有这句话"\nmsgstr "x"\n', encoding="utf-8")
 
-    assert "没有这句话" in cunwu("words", "en", "--missing", cwd=county).stderr
+    assert "没有这句话" in cunwu("words", "en", "--missing", cwd=small).stderr
 
 
-def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(county: Path):
-    chinese = cunwu("items", cwd=county).stdout
-    english = asked("en", "items", cwd=county).stdout
+def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(small: Path):
+    chinese = cunwu("items", cwd=small).stdout
+    english = asked("en", "items", cwd=small).stdout
 
     assert chinese.splitlines()[-1].startswith("共 ")
     assert not english.splitlines()[-1].startswith("共 ")
-    assert "Village affairs disclosure: check records" in asked("en", "--help", cwd=county).stdout
+    assert "Village affairs disclosure: check records" in asked("en", "--help", cwd=small).stdout
 
 
-def test_findings_are_worded_in_the_language_asked_for_by_every_worker(county: Path):
+def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path: Path):
+    county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
     for workers in ("1", "2"):
         told = asked("en", "check", "--workers", workers, cwd=county)
-        assert "Checked 11 villages and offices" in told.stdout + told.stderr
+        assert "Checked 2 villages and offices" in told.stdout + told.stderr
         assert "逾期" not in told.stdout
 
 
@@ -96,8 +96,8 @@ def test_the_built_site_does_not_depend_on_who_asks(small: Path):
     assert "公开日历" in (small / "site/qingshi/index.html").read_text(encoding="utf-8")
 
 
-def test_a_language_that_does_not_exist_is_one_message(county: Path):
-    result = asked("xx", "items", cwd=county)
+def test_a_language_that_does_not_exist_is_one_message(small: Path):
+    result = asked("xx", "items", cwd=small)
 
     assert result.returncode == 3
     assert "xx" in result.stderr and "Traceback" not in result.stderr

@@ -8,7 +8,7 @@ from datetime import date
 from pathlib import Path
 
 from tests.support.copies import lay
-from tests.support.counties import lean, sample_config
+from tests.support.counties import changed, lean, sample_config
 
 ROOT = Path(__file__).parents[2]
 AS_OF = date(2026, 10, 20)
@@ -63,6 +63,26 @@ def sample_with(target: Path, *items: str, villages: Collection[str] = ()) -> Pa
 def lean_sample(target: Path, *items: str, villages: Collection[str] = ("qingxi/qingshi",)) -> Path:
     """Return ``sample_with`` without the other items' schemas: the cheapest to build with real figures."""
     return lean(sample_with(target, *items, villages=villages))
+
+
+def since_august(root: Path, *stems: str) -> Path:
+    """Return a copy of the sample without its ledgers and subsidies from before August, but for ``stems``.
+
+    They are three quarters of its rows, which each page of the desk and each build would read.
+    """
+    kept = {"2026-08", "2026-09", "2026Q3--elderly", *stems}
+    for item, title in (("finance", "财务收支"), ("subsidy", "补贴发放")):
+        for path in root.glob(f"content*/*/*/{item}/*"):
+            if path.name.partition(".")[0] not in kept:
+                path.unlink()
+        for register in root.glob("content/*/*/publications.csv"):
+            rows = (line.split(",") for line in register.read_text("utf-8").splitlines(keepends=True))
+            register.write_text(
+                "".join(",".join(row) for row in rows if row[0] != title or row[1] in kept), "utf-8"
+            )
+    if not any(b" sha256:" in content for content in tree(root / "content").values()):
+        shutil.rmtree(root / "site_config/demo_receipts")
+    return changed(root, "site_config/county.yaml", ('start: "2025-10-01"', 'start: "2026-08-01"'))
 
 
 def tree(folder: Path) -> dict[str, bytes]:

@@ -14,6 +14,7 @@ from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.server.desk_service import DeskPaths
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI
+from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.publish.backed_up import server_with_lists
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
@@ -22,7 +23,8 @@ BRANCH = "desk/0123456789abcdef"
 
 def with_clerk(home: Path) -> CountyDesk:
     desk = CountyDesk.open(ADDRESS, home)
-    desk.accounts.accept(desk.accounts.invite("报账", AccountRole.CLERK, [QINGSHI], NOW), PASSWORD, NOW)
+    with cheap_keys():
+        desk.accounts.accept(desk.accounts.invite("报账", AccountRole.CLERK, [QINGSHI], NOW), PASSWORD, NOW)
     return desk
 
 

@@ -232,8 +232,14 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
 
 
-@pytest.mark.parametrize("is_list", [False, True])
-@pytest.mark.parametrize("arrives_meanwhile", [False, True])
+@pytest.mark.parametrize(
+    ("is_list", "arrives_meanwhile"),
+    [
+        (False, True),
+        (True, False),
+        *(pytest.param(both, both, marks=pytest.mark.soak) for both in (False, True)),
+    ],
+)
 def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
     county: Publishing, is_list: bool, arrives_meanwhile: bool
 ):

@@ -13,8 +13,9 @@ from tests.support.git.repositories import Repo
 
 
 @pytest.fixture
-def county(tmp_path: Path) -> Path:
-    return lean_git_county(tmp_path / "county")
+def county(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
+    """Return three villages, or the county that the test asks for with ``in_county``."""
+    return getattr(request, "param", lean_git_county)(tmp_path / "county")
 
 
 @pytest.fixture

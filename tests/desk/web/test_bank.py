@@ -12,13 +12,14 @@ from tests.support.bank import NUMBER, PERSON, qingshi_export
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.cheap_keys import cheap_keys
-from tests.support.desk.clerks import git
+from tests.support.desk.clerks import git, in_county, whole_year
 from tests.support.desk.county import after
 from tests.support.desk.publishing import new_publishing
 from tests.support.desk.running import certificate_in
 from tests.support.sample import tree
 
 
+@in_county(whole_year)
 def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browser, county, tmp_path, request):
     certificate = tuple(map(str, certificate_in(tmp_path)))
     server = make_server("127.0.0.1", 0, None, threaded=True, ssl_context=certificate)

@@ -23,7 +23,9 @@ from tests.support.desk.clerks import (
     Page,
     git,
     hand_in,
+    in_county,
     ledger,
+    one_village,
     waiting,
     work_of,
 )
@@ -150,6 +152,7 @@ def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_a_table_is_called_public_only_while_the_served_site_has_this_very_content(
     county: Path, tmp_path: Path
 ):
@@ -188,6 +191,7 @@ def test_a_table_is_called_public_only_while_the_served_site_has_this_very_conte
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Path, tmp_path: Path):
     site = tmp_path / "www"
     desk = Desk(county, tmp_path / "home", site)
@@ -211,6 +215,7 @@ def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Pat
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(county: Path, tmp_path: Path):
     site = tmp_path / "www"
     publish(county, site)
@@ -338,6 +343,7 @@ def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: 
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
     rows = [
         f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"

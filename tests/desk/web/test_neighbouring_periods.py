@@ -18,7 +18,9 @@ from tests.support.desk.clerks import (
     Page,
     git,
     hand_in,
+    in_county,
     ledger,
+    one_village,
     waiting,
     work_of,
 )
@@ -79,6 +81,7 @@ def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_be
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december, desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     clerk.post("/nil", NIL)

@@ -7,7 +7,18 @@ import re
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
-from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Page, hand_in, ledger, waiting, work_of
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    Page,
+    hand_in,
+    in_county,
+    ledger,
+    one_village,
+    waiting,
+    work_of,
+)
 from tests.support.desk.receipts import attach
 from tests.support.sample import AS_OF
 
@@ -39,6 +50,7 @@ def ticks(page: Page) -> list[str]:
     return re.findall(r'name="ticked" value="([^"]*)"', page.html)
 
 
+@in_county(one_village)
 def test_the_supervisor_signs_the_very_totals_of_the_built_page_also_after_a_correction(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     corrected = (*BUSY[:-1], BUSY[-1].replace("60.00,43267.81", "90.00,43237.81"))

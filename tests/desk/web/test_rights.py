@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from io import BytesIO
+from itertools import product
 
 import pytest
 
@@ -66,8 +67,9 @@ def test_every_route_has_a_right_or_belongs_to_the_desk_of_one_pc(desk):
     assert {*ROUTE_ACTIONS, *OPEN_ROUTES} <= set(desk.app.view_functions)
 
 
-@pytest.mark.parametrize("place", [QINGSHI, ZHUYUAN])
-@pytest.mark.parametrize("role", [*ROLES, "nobody"])
+@pytest.mark.parametrize(
+    ("role", "place"), [*product(READERS, (QINGSHI, ZHUYUAN)), ("administrator", "."), ("nobody", ".")]
+)
 def test_a_role_gets_through_exactly_the_routes_granted_to_it(desk, role, place):
     owner = desk.person("clerk", name="青石村的报账员")
     hand_in(owner, owner.put_in("账.csv", ledger()))
@@ -86,15 +88,16 @@ def test_a_role_gets_through_exactly_the_routes_granted_to_it(desk, role, place)
     assert wrong == []
 
 
-@pytest.mark.parametrize("address", ["/", "/review", "/done", "/forms", "/nil", "/receipts"])
-def test_no_list_shows_another_villages_work(desk, address):
+def test_no_list_shows_another_villages_work(desk):
     owner = desk.person("clerk")
     hand_in(owner, owner.put_in("账.csv", ledger()))
     owner.put_in("青石的草稿.csv", ledger())
 
-    page = desk.person("clerk", ZHUYUAN).get(address)
+    neighbour = desk.person("clerk", ZHUYUAN)
 
-    assert (page.status, "青石" in page.html) == (200, False)
+    for address in ("/", "/review", "/done", "/forms", "/nil", "/receipts"):
+        page = neighbour.get(address)
+        assert (page.status, "青石" in page.html) == (200, False), address
 
 
 @pytest.mark.parametrize(

@@ -56,7 +56,7 @@ def test_a_typed_project_does_not_get_the_number_that_a_payment_cites(desk, coun
 def test_an_unnumbered_project_in_a_sheet_does_not_get_it_either(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     sheet = (county / VILLAGE / "projects/2026.csv").read_text("utf-8")
-    sheet += ",村集体,广场路灯,6000.00,村集体,,,,,,0.00,,,,未开工,,\n"
+    sheet += ",村集体,广场路灯,6000.00,村集体,,,,,,0.00,,,,,未开工,,\n"
 
     draft = clerk.put_in("青石村2026年工程.csv", sheet.encode(), item="projects", period="2026")
     passed(clerk, supervisor, draft, reason="补一项")

@@ -244,7 +244,7 @@ class Walk:
                 assert (row.get("诉求") or row.get("支出", "")).removesuffix(".00") in page.read_text("utf-8")
 
 
-@pytest.mark.parametrize("seed", with_soak(range(40), *range(3, 40)))
+@pytest.mark.parametrize("seed", with_soak(range(40), *range(1, 40)))
 def test_the_desk_stays_truthful_on_any_walk(tmp_path: Path, seed: int):
     is_long, is_served = seed >= 3, seed % 4 == 3
     walk = Walk(tmp_path, seed, is_served=is_served)

@@ -17,7 +17,16 @@ from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields
 from generator._internal.importer.documents.document_yaml import document_text, fields_of
 from generator._internal.model.period import read_stem
-from tests.support.desk.clerks import Clerk, enrolled, git_county, hand_in, reviewed, waiting, work_of
+from tests.support.desk.clerks import (
+    Clerk,
+    enrolled,
+    git_county,
+    hand_in,
+    one_village,
+    reviewed,
+    waiting,
+    work_of,
+)
 from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
 from tests.support.sample import AS_OF, ROOT
 
@@ -36,7 +45,9 @@ def county(tmp_path: Path) -> Path:
     return git_county(tmp_path / "county")
 
 
-def test_a_notice_goes_from_the_form_to_the_public_page(clerk: Clerk, county: Path):
+def test_a_notice_goes_from_the_form_to_the_public_page(tmp_path: Path):
+    county = one_village(tmp_path / "county")
+    clerk = Clerk(county, tmp_path / "home")
     page = filled(clerk, begun(clerk, "notice"), NOTICE)
     assert "都填好了" in page.text
     hand_in(clerk, page)

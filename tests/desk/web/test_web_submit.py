@@ -19,7 +19,9 @@ from tests.support.desk.clerks import (
     enrolled,
     git,
     hand_in,
+    in_county,
     ledger,
+    one_village,
     reviewed,
     waiting,
     work_of,
@@ -41,6 +43,7 @@ def test_a_submission_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county:
     assert git(county, "status", "--porcelain") == ""
 
 
+@in_county(one_village)
 def test_from_the_sheet_to_the_public_page(clerk: Clerk, county: Path):
     hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
     enrolled(clerk)
@@ -65,6 +68,7 @@ def plain(html: str) -> str:
     return re.sub(r"<[^>]*>|\s", "", html)
 
 
+@in_county(one_village)
 def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", ledger())
     form = {"version": page.field("version"), "role": "报账员", "act": "look", **DISPLAY}

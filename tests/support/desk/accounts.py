@@ -55,14 +55,12 @@ class Desk:
 class Person(Clerk):
     """A browser at the county's desk."""
 
+    _FORM, host = "/sign-in", ADDRESS.removeprefix("https://")
+
     def __init__(self, desk: Desk, address: str) -> None:
         self.desk, self.context, self.address = desk, desk.context, address
         self.client = desk.app.test_client()
         self.name = self.code_secret = ""
-
-    def token(self) -> str:
-        """Return the token that every form carries."""
-        return self.get("/sign-in").field("csrf_token")
 
     def code(self) -> str:
         """Return what the authenticator app shows now; "" without one."""

@@ -5,12 +5,14 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta, timezone
 from html import unescape
 from io import BytesIO
 from pathlib import Path
 from typing import Any
+
+import pytest
 
 from generator._internal.desk.web.access_control import AccessControl
 from generator._internal.desk.web.app import create_app
@@ -18,7 +20,7 @@ from generator._internal.desk.web.app_context import AppContext
 from generator._internal.site.templating.template_compiler import HashedBytecodeCache
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of
-from tests.support.sample import lean_sample, sample_with
+from tests.support.sample import lean_sample, sample_with, since_august
 
 NOW = datetime(2026, 11, 22, 9, 30, tzinfo=timezone(timedelta(hours=8)))
 PORT = 8765
@@ -57,12 +59,35 @@ def lean_git_county(folder: Path) -> Path:
     return copy_of(_with_few_schemas, folder)
 
 
+def in_county(make: Callable[[Path], Path]) -> pytest.MarkDecorator:
+    """Return the mark by which the fixture ``county`` is what ``make`` makes."""
+    return pytest.mark.parametrize("county", [make], indirect=True)
+
+
+def one_village(folder: Path) -> Path:
+    """Return 青石村 with two ledgers, a list and its notices, committed, for a test that publishes."""
+    return copy_of(_with_one_village, folder)
+
+
+def whole_year(folder: Path) -> Path:
+    """Return ``lean_git_county`` with the ledgers and lists from before August too."""
+    return copy_of(_with_whole_year, folder)
+
+
+def _with_whole_year(root: Path) -> None:
+    _commit(lean_sample(root, *_ITEMS, villages=("qingxi", "baiyun/shiqiao")))
+
+
+def _with_one_village(root: Path) -> None:
+    _commit(since_august(lean_sample(root, "finance", "subsidy", "notice")))
+
+
 def _with_all_schemas(root: Path) -> None:
-    _commit(sample_with(root, *_ITEMS))
+    _commit(since_august(sample_with(root, *_ITEMS)))
 
 
 def _with_few_schemas(root: Path) -> None:
-    _commit(lean_sample(root, *_ITEMS, villages=("qingxi", "baiyun/shiqiao")))
+    _commit(since_august(lean_sample(root, *_ITEMS, villages=("qingxi", "baiyun/shiqiao"))))
 
 
 def _commit(root: Path) -> None:
@@ -102,6 +127,10 @@ class Page:
 class Clerk:
     """A clerk with a browser of their own at the desk of one county."""
 
+    _token = ("", "")
+    # The first page would check every village.
+    _FORM = "/forms"
+
     def __init__(self, root: Path, home: Path, *, lan: str = "", address: str = "127.0.0.1") -> None:
         self.context = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
         self._app = create_app(self.context)
@@ -132,8 +161,15 @@ class Clerk:
         return Page(self.client.post(url, data=sent, content_type="multipart/form-data", **self._from()))
 
     def token(self) -> str:
-        """Return the token that every form carries; the first page would check every village for it."""
-        return self.get("/forms").field("csrf_token")
+        """Return the token that every form carries; it holds while the session's cookie is the same."""
+        if not self._token[1] or self._token[1] != self._cookie():
+            self._token = (self.get(self._FORM).field("csrf_token"), self._cookie())
+        return self._token[0]
+
+    def _cookie(self) -> str:
+        name = self.client.application.config["SESSION_COOKIE_NAME"]
+        cookie = self.client.get_cookie(name, self.host.partition(":")[0])
+        return cookie.value if cookie else ""
 
     def put_in(self, name: str, content: bytes, **says: str) -> Page:
         """Hand a file over and return the page of its sheets."""

@@ -20,7 +20,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.find_files import walk_county
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import Repo, copy_of
-from tests.support.sample import lean_sample
+from tests.support.sample import lean_sample, since_august
 
 MORNING = datetime(2026, 10, 20, 9, 0, tzinfo=timezone(timedelta(hours=8)))
 CLERK, COMMITTEE = "报账员", "村务监督委员会"
@@ -115,7 +115,8 @@ class DeskCounty:
 
 
 def _committed(root: Path) -> None:
-    Repo(lean_sample(root, "finance", "subsidy", villages=("qingxi",))).commit("现有内容")
+    lean_sample(root, "finance", "subsidy", villages=("qingxi",))
+    Repo(since_august(root, Path(LIST).stem)).commit("现有内容")
 
 
 def new_county(folder: Path, name: str = "示范 县") -> DeskCounty:

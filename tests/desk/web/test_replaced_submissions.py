@@ -19,8 +19,10 @@ from tests.support.desk.clerks import (
     TITLE,
     git,
     hand_in,
+    in_county,
     lean_git_county,
     ledger,
+    one_village,
     waiting,
     work_of,
 )
@@ -40,11 +42,6 @@ PROJECT = {
     "已付": "0",
     "进度": "未开工",
 }
-
-
-@pytest.fixture
-def county(tmp_path: Path) -> Path:
-    return register_county(tmp_path / "county")
 
 
 def passed(clerk: Person, supervisor: Person, sheet: bytes, **form: str) -> str:
@@ -87,6 +84,7 @@ def test_advice_to_the_reviewer_is_not_among_what_villagers_will_see(desk: Desk)
     assert ("12345" in card, "请拨一下" in card, "请拨一下" in page.text) == (True, False, True)
 
 
+@in_county(register_county)
 def test_a_figure_typed_over_a_colleagues_is_told_to_her_and_to_the_reviewer(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     hand_in(clerk, send(clerk, clerk.get("/rows/qingshi/projects/form"), PROJECT))
@@ -112,6 +110,7 @@ def test_a_sheet_that_goes_over_a_colleagues_is_told_to_her_and_to_the_reviewer(
     assert ["换掉了这一份" in clerk.get(address).text for address in ("/", first)] == [True, True]
 
 
+@in_county(register_county)
 def test_a_ledger_that_returns_after_a_revert_keeps_its_numbers_and_links(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     project = rows_of(county, "projects")[0]
@@ -152,6 +151,7 @@ def test_a_list_beside_the_county_is_reviewed_as_the_correction_that_it_is(tmp_p
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_days(desk: Desk, county: Path):
     changed(county, "site_config/county.yaml", ("2026-10-20", "2026-12-18"))
     git(county, "commit", "--quiet", "--all", "--message=年底")
@@ -178,6 +178,7 @@ def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_da
 
 
 @pytest.mark.slow
+@in_county(one_village)
 def test_a_history_that_is_kept_in_memory_follows_corrections_and_publications(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     config, kept = desk.context.whole_county().config, KeptHistories()
