@@ -41,7 +41,7 @@ GIFT = Kind(True, ("社会捐赠",), repeats=True)
 COMPENSATION = Kind(True, ("其他收入", Nature.PASSED_ON))
 TO_HOUSEHOLDS = Kind(False, ("其他支出", Nature.PASSED_ON))
 WORKS = Kind(False, ("工程建设",))
-DIVIDEND = Kind(False, ("分红",))
+DIVIDEND = Kind(False, ("分红", "其他支出"))
 BORROWED, REPAID = Kind(True, (Nature.BORROWED,)), Kind(False, (Nature.REPAID,))
 SETTLED = Kind(False, repeats=True)
 

@@ -40,9 +40,9 @@ def accounted(books: Books, entry: LedgerEntry) -> bool:
 
 
 def is_due(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether ``entry`` is pay, a bill, owed by a table, or money that only goes out again."""
+    """Return whether ``entry`` is pay, a bill, a transfer, owed by a table, or only goes out again."""
     link = links_of(books)[entry]
-    if (entry.category or link.category) in (*PAY, *_BILLED):
+    if (entry.category or link.category) in (*PAY, *_BILLED, "内部转账"):
         return True
     is_owed = link.nature is not Nature.LENT and any(thing.item in _OWED for thing in link.things)
     return is_owed or (link.nature in _CAME_AS and entry in books.once(_given_back))
