@@ -107,8 +107,9 @@ def opened(browser: Browser, url: str) -> Iterator[Page]:
 @pytest.mark.parametrize(("query", "title"), ASKED)
 def test_a_village_answers_what_a_reader_types(village: Page, query: str, title: str):
     found = titles(ask_for_all(village, query))
+    answered = "".join(village.locator("[data-question]").all_inner_texts())
 
-    assert title in found if title else found == []
+    assert title in found or title in answered if title else found == []
 
 
 @pytest.mark.parametrize(("query", "name"), NAMED)

@@ -115,7 +115,7 @@ def test_paper_is_black_on_white_even_in_the_dark(browser: Browser, address: str
 def test_a_row_is_asked_about_in_two_taps(phone: Page, address: str):
     phone.goto(address + LEDGER)
     phone.locator("#n026 .lead summary").click()
-    phone.get_by_role("link", name="问这一条").click()
+    phone.get_by_role("link", name="问这一笔").click()
     phone.get_by_text("复制一段话").click()
 
     assert phone.locator("[data-ref]").inner_text() == "qingshi-finance-2026-09-026"
@@ -140,7 +140,7 @@ def test_an_answer_leads_to_its_row_and_the_row_is_ready_to_be_asked_about(phone
     phone.get_by_role("link", name="三组道路付 12000 元").click()
     phone.wait_for_url("**/petitions/2026/#nQ-2026-011")
 
-    assert phone.locator("tr:target").get_by_role("link", name="问这一条").is_visible()
+    assert phone.locator("tr:target").get_by_role("link", name="问这一笔").is_visible()
 
 
 def test_without_scripts_a_group_is_a_jump_and_the_panel_still_serves(browser: Browser, address: str):

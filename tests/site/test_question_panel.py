@@ -89,13 +89,22 @@ def test_an_answer_is_linked_from_the_page_and_names_the_row(county: SmallCounty
     put_ledger(county)
     rows = [petition(1, "liuhe-finance-2026-09-002"), petition(2, "liuhe-finance-2026-09")]
 
-    assert replies_on(county, *rows) == [
+    assert replies_on(county, *rows)[-2:] == [
         "../../../liuhe/petitions/2026/#nQ-2026-001",
         "../../../liuhe/petitions/2026/#nQ-2026-002",
     ]
     text = Parsed(page_at(county.site(), "finance/2026-09/").content).text
     assert "这一页有 2 条答复" in text
     assert "问第 002 号：第1件" in text
+
+
+def test_a_row_shows_its_own_public_reply_as_text(county: SmallCounty):
+    put_ledger(county)
+    replies_on(county, petition(1, "liuhe-finance-2026-09-2").replace("说明了", "<b>说明了"))
+    first, second = re.findall(r'<tr id="n00.*?</tr>', page_at(county.site(), "finance/2026-09/").content)
+
+    assert "公开答复" not in first
+    assert "公开答复：&lt;b&gt;说明了" in second and "petitions/2026/#nQ-2026-001" in second
 
 
 def test_a_question_without_an_answer_or_about_another_page_is_not_linked(county: SmallCounty):

@@ -44,7 +44,7 @@ def elements(page: Page, kind: str) -> list[str]:
     """Return the text of each table row, article or step of a page, in order."""
     piece = {
         "r": page.content.partition('class="rows')[2].split("<tbody>")[1:],
-        "a": page.content.split('<section class="article">')[1:],
+        "a": page.content.split('<div class="article">')[1:],
         "s": page.content.split('<ol class="stages">')[1:],
     }[kind]
     if kind == "r":

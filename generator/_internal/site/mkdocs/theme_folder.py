@@ -26,6 +26,7 @@ SEARCH_SCRIPTS = (
     "assets/cards.js",
     "assets/totals.js",
     "assets/county.js",
+    "assets/meaning.js",
 )
 # Loaded by the first script on a tap of 听 or 发到群里. It names them, so no page has to.
 _FIRST_SCRIPT = "assets/cunwu.js"

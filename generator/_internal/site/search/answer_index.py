@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import LEDGER_ANSWERS, TIMES
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.site import ANSWERS, File
@@ -17,12 +17,26 @@ from generator._internal.site.answers.named_persons import has_private_lines, li
 from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
+from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.charts import bar_percent
-from generator._internal.site.parts.number_text import YUAN, day, exact_figure, rounded_amount
+from generator._internal.site.parts.number_text import (
+    YUAN,
+    day,
+    dialled_digits,
+    exact_figure,
+    qualified,
+    rounded_amount,
+)
 from generator._internal.site.search.ledger_cells import ledger_cells
 from generator._internal.site.search.search_text import names_officials
 from generator._internal.site.search.village_search import compact, search_url, township_path
-from generator._internal.site.search.word_answers import ASKED_OF_HOUSEHOLDS, word_answers
+from generator._internal.site.search.word_answers import (
+    ANY_OFFICE,
+    ASKED_OF_HOURS,
+    ASKED_OF_HOUSEHOLDS,
+    ASKED_OF_PHONES,
+    word_answers,
+)
 from generator._internal.site.search.yearly_lists import yearly_lists
 from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
@@ -40,7 +54,29 @@ _KEYS = (
 def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
     entries = [_entry(village_data, answer, until) for answer, until in _searchable(village_data)]
-    return File(f"{search_url(village_data.url)}{ANSWERS}", compact([*entries, *_households(village_data)]))
+    entries += (*_households(village_data), *_telephones(village_data))
+    return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
+
+
+def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
+    """Yield an entry on each contact; the first also answers whoever asks for the village's number."""
+    contacts = village_data.village.contacts or village_data.config.settings.contacts
+    lines = [(translate_term(one.title), one.phone, translate_term(one.hours)) for one in contacts]
+    for number, (title, phone, hours) in enumerate(lines):
+        names = (title,) if number else (title, *ANY_OFFICE)
+        ways = (*ASKED_OF_PHONES, *(ASKED_OF_HOURS if hours else ()))
+        yield {
+            "url": whom_to_ask_url(village_data).removeprefix(village_data.url),
+            "asked": (
+                _("{office}的电话").format(office=title),
+                *(name + way for name in names for way in ways),
+            ),
+            "figure": (phone,),
+            "sentence": qualified(_("电话 {phone}").format(phone=phone), [hours] if hours else []),
+            "source": _("有疑问，找谁"),
+            "phone": dialled_digits(phone),
+            "lines": [] if number else lines[1:],
+        }
 
 
 def _households(village_data: VillageData) -> Iterator[dict[str, object]]:

@@ -10,13 +10,14 @@ from itertools import compress
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.messages import _
-from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.item import EntitlementRule, Field, TableSchema
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.parts.html_tables import format_cell, format_column
-from generator._internal.site.parts.number_text import YUAN, day
+from generator._internal.site.parts.number_text import YUAN, day, in_unit
+from generator._internal.site.rules.articles import read_articles
 from generator._internal.site.village.period.article_jumps import is_rule_book
 
 # The kinds of anchor of a line: none, or the n-th table row, article or step of the page.
@@ -29,7 +30,7 @@ _TAG = re.compile(r"<[^>]*>")
 _OFFICIALS = ("candidate", "member")
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
 _ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
-_UNINDEXED_ROLES = ("balance", "receipts")
+_UNINDEXED_ROLES = ("balance", "receipts", "meeting", "changes")
 _CLOSING_ROLES, _CLOSING_HEADINGS = ("closing", "balance"), ("结存", "结余")
 _NOES = ("否", "不能")
 _ORDINAL = "[0-9]"
@@ -76,6 +77,9 @@ def document_texts(resource: Resource) -> Iterator[Group]:
 
 def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
     """Yield the rows of a resource's tables as they follow one another on its page."""
+    if not resource.item.is_document and (rule := resource.item.entitlement) is not None:
+        yield ROW, 0, [] if lists_persons(table.schema) else list(_rate_lines(table, rule))
+        return
     if not resource.item.is_document:
         check = resource.item.check(RunningBalance)
         yield ROW, 0, _row_lines(table, check.transfer_rows(table) if check else ())
@@ -85,6 +89,20 @@ def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
         if len(part_table) and not is_rule_book(part_table) and not _is_steps(part_table.schema):
             yield ROW, first, searchable_rows(part_table)
             first += len(part_table)
+
+
+def _rate_lines(table: Table, rule: EntitlementRule) -> Iterator[str]:
+    """Yield each standard as its name, who gets how much, and then its other cells."""
+    schema = table.schema
+    lead, rate = schema.name_of("lead") or "", schema.field_named(rule.rate)
+    told = (lead, rule.who, rule.rate, rule.per, rule.age_from, rule.age_to)
+    for record in table.records():
+        figure = "" if record[rule.rate] is None else in_unit(_value(rate, record[rule.rate]), rate.unit)
+        if figure and (per := record.get(rule.per)):
+            figure = _("每{unit} {figure}").format(unit=per, figure=figure)
+        others = (record.get(field.name) for field in _columns(schema) if field.name not in told)
+        cells = (record.get(lead), record.get(rule.who), figure, *others)
+        yield one_line(CELL.join(str(cell) for cell in cells if cell))
 
 
 def searchable_rows(table: Table) -> list[str]:
@@ -133,7 +151,7 @@ def _position_of(field: Field) -> int:
 
 
 def _is_unindexed(field: Field, schema: TableSchema) -> bool:
-    """Return whether a column is left out: ordinals, running balances, receipts, officials' names."""
+    """Return whether a column is left out: ordinals, running balances, links, officials' names."""
     if field.role == "balance":
         return all(schema.name_of(role) for role in ("date", "income", "expense"))
     is_ordinal = not field.role and str(field.constraints.get("pattern", "")).startswith(_ORDINAL)
@@ -172,12 +190,8 @@ def _is_steps(schema: TableSchema) -> bool:
 
 
 def _article_lines(table: Table) -> Iterator[str]:
-    number, title_column, text = (table.schema.name_of(role) for role in ("number", "lead", "text"))
-    for record in table.records():
-        article_number = record[number or ""]
-        words = [_("第 {number} 条").format(number=article_number) if article_number is not None else ""]
-        words += [str(record[title_column] or "")] if title_column else []
-        yield one_line(" ".join((*words, str(record[text or ""] or ""))))
+    for article in read_articles(table):
+        yield one_line(f"{article.cited} {article.title}{CELL}{' '.join(article.texts)}")
 
 
 def _step_lines(table: Table) -> Iterator[str]:

@@ -18,6 +18,7 @@ from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.rules.editions import RULES, edition_note, edition_of
 from generator._internal.site.search.search_text import (
     PLAIN,
     Group,
@@ -60,7 +61,7 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
         url,
         label=description,
         how=_("平时怎么问就怎么写，拼音也行。问的话只在您的手机里查。"),
-        words=search_words() | _answer_words(),
+        words=search_words() | _answer_words() | ({"call": _("打电话")} if contact else {}),
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
@@ -77,15 +78,13 @@ def _answer_words() -> dict[str, str]:
     return {
         "listen": _("听答案"),
         "table": _("看原表"),
-        "meant": _("您问的是不是：{question}"),
+        "text": _("看原文"),
         "offers": _("您是不是想问"),
-        "open": _("「{question}」这一问，上面没有算，请看下面的记录。"),
+        "open": _("「{question}」没找到答案。"),
         "also": _("还找到这些"),
         "recorded": _("记录里找到这些"),
         "nearest": _("最接近的记录"),
-        "uncomputed": _("这个问题没有算好的答案。下面的记录里可能写着，也可能没有。"),
-        "unsure": _("这些记录写着您问的词，不一定有答案；没有的，可以问下面的人。"),
-        "unanswered": _("公开的记录里没有找到这个问题的答案。"),
+        "unanswered": _("没找到答案。"),
         "whom": _("可以问问他们"),
         "elsewhere": _("这里是{own}的记录，不是{other}的。"),
         "askThere": _("到{other}去问这一句"),
@@ -101,6 +100,7 @@ def search_words() -> dict[str, str]:
         "failed": _("网络不通，没有读全，稍后再试。"),
         "more": _("再显示 {count} 条"),
         "day": _("{month}月{day}日"),
+        "date": _("{year}年{month}月{day}日"),
     }
 
 
@@ -131,9 +131,17 @@ def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fi
         if not number:
             index |= {"name": village_data.village.name, "offices": _offices(village_data)}
             index["township"] = township_path(village_data)
+            index["rules"] = list(_rules_in_force(village_data))
         if own := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
             index["numbers"] = own
         yield File(f"{folder}{number}.json", compact(index))
+
+
+def _rules_in_force(village_data: VillageData) -> Iterator[str]:
+    """Yield the addresses of the editions whose articles may be quoted as an answer."""
+    for resource in searchable(village_data):
+        if edition_of(village_data, resource) and not edition_note(village_data, resource):
+            yield _relative_url(village_data, village_data.resource_url(resource))
 
 
 def _offices(village_data: VillageData) -> list[str]:
@@ -276,7 +284,8 @@ def _page_entries(village_data: VillageData, pages: Sequence[Page]) -> Iterator[
 def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
     """Yield the question that an item answers, and the subjects of its lists of persons, without days."""
     if name:
-        yield translate_term(village_data.latest_item(name).question)
+        if name != RULES:  # that page shows the edition in force instead
+            yield translate_term(village_data.latest_item(name).question)
         yield from dict.fromkeys(
             resource.subject for resource in village_data.items[name] if resource.item.is_private
         )
@@ -332,6 +341,8 @@ def _note(village_data: VillageData, resource: Resource) -> str:
     """Return the note below a search result's title: its period, or its category."""
     if resource.is_held_back:
         return _("待更正")
+    if note := edition_note(village_data, resource):
+        return note
     if resource_title(resource) != resource.title:
         doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))
         return " · ".join(

@@ -1,26 +1,23 @@
-"""What only search answers: fines in the village's rules, hospitality in its ledger, a year's homesteads."""
+"""What only search answers: hospitality in the village's ledger, and a year's homesteads."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import reduce
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.event_answers import EVENTS
-from generator._internal.site.answers.time_spans import begun, events_of_year, source_of
+from generator._internal.site.answers.time_spans import events_of_year, source_of
 from generator._internal.site.answers.village_answers import year_answers
-from generator._internal.site.parts.number_text import join_sentences, month_day
-from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book
+from generator._internal.site.parts.number_text import month_day
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_year import ledger_years, left_out
 from generator._internal.site.year.payment_pages import GUESTS, YearPayments
 
 _ASKED_OF_GUESTS = ("招待费多少钱", "招待费花了多少钱")
-_RULES, _FINE, _LITTER = "village_rules", "罚", "垃圾"
-_ASKED = ("违反村规罚多少钱", "村规罚款多少钱", "违反村规要罚款吗")
-_ASKED_OF_LITTER = ("乱倒垃圾罚多少钱", "乱扔垃圾罚多少钱", "乱倒垃圾要罚款吗")
+ANY_OFFICE = ("村里", "村委会", "反映问题")
+ASKED_OF_PHONES = ("电话多少", "电话是几号", "打哪个电话", "怎么联系")
+ASKED_OF_HOURS = ("什么时候上班", "什么时候开门")
 _HOMESTEADS = "homesteads"
 _ASKED_OF_HOMESTEADS = (
     *("宅基地批了谁", "宅基地批给了谁", "宅基地批了多少", "宅基地一共批了几户", "一共批了几户宅基地"),
@@ -31,7 +28,6 @@ ASKED_OF_HOUSEHOLDS = ("一共有多少户", "一共有多少户人家", "一共
 
 def word_answers(village_data: VillageData) -> Iterator[Answer]:
     """Yield the answers that only search offers."""
-    yield from _fines(village_data)
     yield from _hospitality(village_data)
     yield from _homesteads(village_data)
 
@@ -87,31 +83,3 @@ def _hospitality(village_data: VillageData) -> Iterator[Answer]:
                 url=listing.kind_url(GUESTS) or listing.url,
                 remarks=tuple(left_out(village_data, year)),
             )
-
-
-def _fines(village_data: VillageData) -> Iterator[Answer]:
-    """Yield the articles of the newest rules that speak of fines, word for word; nothing if none does."""
-    books = begun(village_data, village_data.items.get(_RULES, ()))
-    if not books or books[-1].path not in village_data.tables:
-        return
-    resource, url = books[-1], village_data.resource_url(books[-1])
-    articles = [
-        _("：").join(filter(None, (f"{heading} {title}".strip(), "".join(text))))
-        for table in resource.parts.values()
-        if is_rule_book(table)
-        for heading, title, text in articles_of(table)
-    ]
-    quotes = [article for article in articles if _FINE in article]
-    litter = [article for article in articles if _LITTER in article]
-    if quotes:
-        yield Answer(
-            item=_RULES,
-            name="fines",
-            asked=(_("村规民约里对罚款是怎么写的？"), *_ASKED, *(_ASKED_OF_LITTER if litter else ())),
-            sentence=reduce(join_sentences, quotes),
-            span=resource.period.title,
-            start=resource.period.start,
-            end=resource.period.end,
-            source=source_of(village_data, resource),
-            url=url,
-        ).noting(change_remarks(village_data, resource))

@@ -64,7 +64,26 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
         **drawn_receipts(village_data, resource, table),
     }
     drawn = {**html_columns, **named_openings(table, html_columns)}
+    # A cell without a role is read by no script.
+    plain = [one for one in layout.fields[1:] if not one.role and one.type == "string"]
+    if plain and resource.path in village_data.replies:
+        cells = drawn.get(plain[-1].name) or format_column(plain[-1], table.column(plain[-1].name))
+        drawn[plain[-1].name] = _with_replies(village_data, resource, cells, keys)
     return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
+
+
+def _with_replies(
+    village_data: VillageData, resource: Resource, cells: Sequence[str], keys: Sequence[str]
+) -> list[str]:
+    """Return a column's HTML with the public replies to each row."""
+    link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
+    rows, html = {key.lower().lstrip("0"): row for row, key in enumerate(keys)}, list(cells)
+    for reply in village_data.replies[resource.path]:
+        if reply.row and (row := rows.get(reply.row.lstrip("0"))) is not None:
+            url = link(f"{village_data.resource_url(reply.resource)}#{reply.anchor}")
+            text = _("公开答复：{reply}").format(reply=reply.note)
+            html[row] = f'{html[row]} <a class="note reply" href="{escape(url)}">{escape(text)}</a>'
+    return html
 
 
 def _meeting_links(village_data: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:

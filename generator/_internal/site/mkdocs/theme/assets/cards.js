@@ -36,8 +36,8 @@ self.cunwuCards = function (words, say, make) {
   function cardOf(found) {
     var card = make("section", "card flush" + (found.figure ? " split" : "")), hero = make("div", "hero said", card), body = make("div", "body", card);
     card.dataset.answer = found.private ? "private" : "";
-    make(found.figure ? "p" : "h2", "", hero, say(words.meant, { question: found.asked[0] })).dataset.question = "";
-    if (found.figure) make("h2", "", hero, found.heading);
+    make(found.figure && found.heading ? "p" : "h2", "", hero, found.asked[0]).dataset.question = "";
+    if (found.figure && found.heading) make("h2", "", hero, found.heading);
     if (found.figure) {
       var parts = /^(.*\d) (\D+)$/.exec(found.figure[0]) || ["", found.figure[0]], big = make("p", "big" + (found.figure[0].length > 10 ? " long" : ""), hero, parts[1]);
       if (parts[2]) make("small", "", big, " " + parts[2]);
@@ -52,7 +52,7 @@ self.cunwuCards = function (words, say, make) {
     listen.type = "button";
     listen.dataset.listen = "";
     listen.append(words.listen);
-    make("a", "btn", buttons, words.table).href = "../" + found.url;
+    make("a", "btn", buttons, found.phone ? words.call : found.isQuote ? words.text : words.table).href = found.phone ? "tel:" + found.phone : "../" + found.url;
     if (found.title) make("h3", "", body, found.title);
     if (found.lines) linesOf(found.lines, found.out, body);
     (found.remarks || []).forEach(function (remark) { make("p", "note", body, remark); });

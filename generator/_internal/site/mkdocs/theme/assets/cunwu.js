@@ -163,13 +163,14 @@
     var button = document.createElement("a");
     button.className = "btn";
     button.href = "#ask";
-    button.textContent = _("问这一条");
     button.addEventListener("click", function () {
       input.value = button.closest("tr").id.slice(1);
       put(input.value);
     });
     function stand(row) {
-      if (row) (row.querySelector(".lead") || row.cells[0]).append(button);
+      if (!row) return;
+      button.textContent = row.querySelector("td.in, td.out") ? _("问这一笔") : _("问这一条");
+      (row.querySelector(".lead") || row.cells[0]).append(button);
     }
     document.addEventListener("click", function (event) {
       if (!event.target.closest("a, button")) stand(event.target.closest("tr[id]"));

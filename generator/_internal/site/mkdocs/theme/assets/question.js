@@ -36,7 +36,7 @@ self.cunwuQuestion = function (tables, ownName) {
     });
   });
   tables.concepts.forEach(function (entry) {
-    var concept = { kind: entry[0].replace("~", ""), isGeneral: entry[0] === "~", words: entry[1].split(" "), related: entry[2] ? entry[2].split(" ") : [] };
+    var concept = { kind: entry[0].replace("~", "").replace("!", "?"), isNarrowing: entry[0] === "!", isGeneral: entry[0] === "~", words: entry[1].split(" "), related: entry[2] ? entry[2].split(" ") : [] };
     concept.words.forEach(function (word) {
       if (concepts.has(word)) return;
       concepts.set(word, concept);
@@ -73,6 +73,10 @@ self.cunwuQuestion = function (tables, ownName) {
       unit = size;
     }
     return total + part + (digit < 10 && unit > 10 ? digit * unit / 10 : digit);
+  }
+
+  function numeralOf(number) {
+    return String(number).replace(/^(\d)(\d)$/, "$1十$2").replace(/^1(?=十)|0$/g, "").replace(/\d/g, function (digit) { return "〇一二三四五六七八九"[digit]; });
   }
 
   function iso(year, month, day) {
@@ -148,7 +152,7 @@ self.cunwuQuestion = function (tables, ownName) {
     take(COUNT + "号(?=门|铺|店|窗|楼|房)", function (all, count) { return { words: [numberOf(count) + "号"] }; });
     take("第" + COUNT + "([号笔条行项])|" + COUNT + "号", function (all, count, unit, bare) {
       var number = numberOf(count || bare);
-      return { words: ["第" + number + (unit || "号")], row: number, isArticle: unit === "条" };
+      return { words: ["第" + number + (unit || "号")].concat(unit === "条" ? [all, "第" + numeralOf(number) + unit] : []), row: number, isArticle: unit === "条" };
     });
     take("满" + COUNT + "(?:周?岁)?|" + COUNT + "(?:多?周?岁|多?了|大寿)", function (all, full, count) {
       var age = numberOf(full || count);
@@ -192,12 +196,13 @@ self.cunwuQuestion = function (tables, ownName) {
     (bySound.get(sound) || []).forEach(function (word) {
       var isSame = spellingOf(word) === spellingOf(piece), common = shared(word, piece);
       var worth = size * size * (isSame && common ? 0.64 : isSame || common ? 0.42 : size > 2 ? 0.4 : 0);
+      if (corpus.isLiteral && !(isSame && common)) return;
       // 张三 sounds like 账上: only the same syllables with a character in common may lead to a computed answer.
       if ((isPlain || isSame && common && !PARTICLE.test(piece)) && !concepts.get(word).kind && worth > (best ? best.worth : 0)) best = { worth: worth, term: termOf(word, { isGuess: !(isSame && common), weight: isSame && common ? 1 : 0.6 }) };
     });
     // 那几间房 may be meant as it is written, although it sounds like 建房: both readings rank.
     if (best && piece.split("").every(function (mark) { return concepts.has(mark); })) Object.assign(best.term, { weight: 0.5, written: piece.split("") });
-    if (best || size > 3 || !isPlain || sound.indexOf(" ") >= 0) return best;
+    if (best || corpus.isLiteral || size > 3 || !isPlain || sound.indexOf(" ") >= 0) return best;
     var alike = corpus.sounding(sound).filter(function (word) { return shared(word, piece) >= size - 1; })[0];
     if (piece.split("").some(function (mark) { return (concepts.get(mark) || {}).kind; })) return null;
     return alike ? { worth: size * 0.8, term: termOf(alike, { isGuess: true, weight: 0.6 }) } : null;
@@ -251,9 +256,12 @@ self.cunwuQuestion = function (tables, ownName) {
     text = text.replace(/(?:没有|没得|[没不])(?=[啊呀呢哦嘛]?(?:$|[^\u4e00-\u9fff\w]))/g, ""); // 发了没 asks, and denies nothing
     // 出一天工 is 出工: a measure may stand inside a verb.
     text = text.replace(/(.)(一(?:个月|[天年次回个]))(.)/g, function (all, verb, measure, object) { return concepts.has(verb + object) && !concepts.has(measure + object) ? measure + verb + object : all; });
+    text = text.replace(/([^里上村在共])还有(?=多少钱?$)/, "$1还剩").replace(/(欠.*?)还?[没不][给还]$/, "$1");
+    text = text.replace(/(.)[了过的](?=(.))/g, function (all, verb, object) { return corpus.isLiteral && concepts.has(verb + object) && !concepts.get(verb + object).kind ? verb : all; });
+    text = text.replace(/在外[面头边]?(?=.{0,2}欠)/, "");
     // Who owes whom is told by the order of the words.
     text = text.replace(/欠[了着]?(?:(?:咱们?|我们|俺们?)?(?:村里|村上|村集体|集体|大队|村(?![民干长支书委小医]))|咱们?|我们|俺们)/g, "欠村里");
-    text = text.replace(/(别人|人家|外面|外头|谁|哪个|哪些人)((?:还|都|一共|总共)*)欠(?!村里)/g, "$1$2欠村里");
+    text = text.replace(/(别人|人家|外面|外头|谁|哪个|哪些人)((?:还|都|一共|总共)*)欠(?!村里|谁)/g, "$1$2欠村里");
     text = takeNumbers(takeTime(text, today, question), question.terms);
     (text.match(/[\u3400-\u9fff]+|[\ud840-\ud8bf][\udc00-\udfff]|[a-z][a-z ]*/g) || []).forEach(function (run) {
       if (question.terms.length > 4 * MOST_TERMS) {

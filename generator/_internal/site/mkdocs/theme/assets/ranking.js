@@ -7,7 +7,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   // The ledger is what most questions are about; its sums and plans repeat its words.
   var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 };
   var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交缴拿发收卖赔补领给分欠]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
-  var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map(), years = [];
+  var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map(), years = [], answers = [], articles = [];
   // A unit is the subjects of a folder, the title of a page, or a line. `text` has them all, one after another.
   var units = [], starts = [], text = "", sound = "", pages = new Map(), folders = new Map(), found = new Map(), titles = [];
 
@@ -57,6 +57,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
         group[2].forEach(function (line, n) {
           var place = group[1] + n + 1;
           if (group[0] === "r") page.rows[place - 1] = line;
+          if (group[0] === "a") page.isReplaced = !has(part.rules || [path])(path);
+          if (group[0] === "a" && !office && part.rules && !page.isReplaced) articles.push({ line: line, url: path + "#a" + place, page: page });
           unit(line, { folder: folder, page: page, line: line, kind: group[0], place: place, number: numbers && group[0] === "r" ? numbers[place - 1] : group[0] === "a" ? 0 : place });
         });
       });
@@ -121,6 +123,9 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       }).map(squeezed)[0];
     }
   };
+
+  // A county's own page template may not name that script.
+  var meaning = self.cunwuMeaning && self.cunwuMeaning(reader, corpus, fold);
 
   // Gives a term its worth in every unit, and the words by which it was met.
   function weigh(term, isAlone) {
@@ -252,7 +257,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
         if (term.isSubject && Math.max(term.worth[n], term.isLoose ? 0 : around) < term.full * MET) missed += term.concept ? 1 : 2;
       });
       if (!isFirm) return;
-      if (!weights.has(page)) weights.set(page, page.folder.weight * timeWeight(page, question.time));
+      if (!weights.has(page)) weights.set(page, page.folder.weight * (page.isReplaced ? AGAIN : 1) * timeWeight(page, question.time));
       var isWhole = missed <= spare && isTimely(unit, question) && hasFigure(unit);
       if (needs.length && missed <= spare && hasFigure(unit) && !isLost(page)) score *= HAS_FIGURE;
       var holds = isLine && aged.length === 1 ? holdsAge(unit.line, aged[0].age) : null;
@@ -264,7 +269,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   function hitOf(hit, terms) {
     var unit = hit.unit, page = unit.page, line = unit.line === page.note ? undefined : unit.line;
-    return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, year: page.period && page.period.end.slice(0, 4), isWhole: hit.isWhole, terms: terms };
+    return { url: page.url + (unit.kind ? "#" + unit.kind + unit.place : ""), title: page.title, note: page.note, office: page.office, isTop: page.isTop, line: line, isReplaced: page.isReplaced, year: page.period && page.period.end.slice(0, 4), isWhole: hit.isWhole, terms: terms };
   }
 
   // Best first, but a folder's further hits step back, so that twelve ledgers do not hide one contract.
@@ -300,7 +305,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   // Questions are read without the records, so that they mean the same in every village.
   var NO_CORPUS = { has: function () { return false; }, sounding: function () { return []; }, abbreviated: function () { return ""; } };
-  var LONGEST_QUESTION = 80, MOST_CARDS = 3, MOST_OFFERS = 3, MOST_ALIKE = 6;
+  var LONGEST_QUESTION = 80, MOST_CARDS = 3, MOST_OFFERS = 3, MOST_ALIKE = 6, CLOSE_FIT = 2.1;
   var ASKS = /多少|好多|[几谁哪啥咋吗呢]|什么|怎么|如何|(.)[不没]\1|(?:没有?|不)$/;
 
   function has(list) {
@@ -326,12 +331,12 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   // Whoever is 书记兼主任 is asked about as either, and a thing may be named without its group or its brackets.
   function addAnswers(list, today) {
     function addWording(answer, reading, words, isPartial) {
-      var span = answer.standard && (answer.figure ? answer.figure[2] : answer.span), whose = span ? reader.readExactly(fold(span), today).words : []; // a group's plan is named there
-      var wording = Object.assign({}, reading, { answer: answer, words: words, groups: reading.words.concat(whose).filter(isGroup), isPartial: isPartial }), sense = senseOf(wording);
+      var wording = Object.assign({}, reading, { answer: answer, words: words, isPartial: isPartial }), sense = senseOf(wording);
       wordings.push(wording);
       if (sense) bySense.set(sense, (bySense.get(sense) || []).concat([wording]));
     }
     list.forEach(function (answer) {
+      answers.push(answer);
       if (answer.books) years.push(answer);
       answer.asked.map(fold).forEach(function (way) {
         new Set([way, way.replace(/\(.*?\)/g, "")]).forEach(function (text) {
@@ -394,41 +399,6 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return { cards: isSure ? answers : [], alike: isSure ? [] : answers };
   }
 
-  // Whose it is names no subject (村委会电话), and a word before a title makes another post (妇女主任).
-  // What is named after one group is not another's, even in a way of asking that leaves the group out.
-  function isOtherSubject(question, wording) {
-    var keys = question.words.concat(question.free), isOwn = has(wording.words.concat(wording.free));
-    function isOtherPost(words, isShared) {
-      return words.some(function (key, n) { return n > 0 && /^副?主任$/.test(key) && isShared(key) && !isShared(words[n - 1]); });
-    }
-    if (isOtherPost(wording.words, has(keys))) return true;
-    if (keys.some(isGroup) && wording.groups.length && !wording.groups.some(has(keys))) return true;
-    if (["最大", "收入"].every(has(keys)) && !has(keys)("支出") && wording.answer.out) return true;
-    if (has(keys)("欠") && !isOwn("欠") && /^finance\//.test(wording.answer.url)) return true; // a balance is no debt
-    if (question.words.every(isOwn)) return false;
-    return !question.time && keys.filter(isOwn).every(has(["村委会"])) || isOtherPost(question.words, isOwn);
-  }
-
-  // The answers whose ways of asking share most words with a question that none of them fits.
-  function nearest(question, today, before) {
-    function size(keys) { return keys.join("").replace(/哪里|怎么/, "?").length; }
-    var keys = question.words.concat(question.free), isSaid = has(keys), whole = size(keys), time = question.time, best = 0.5, found = [];
-    wordings.forEach(function (wording) {
-      var own = wording.words.concat(wording.free), common = size(own.filter(isSaid)), answer = wording.answer;
-      if (common < 2 || answer.until < today || !wording.words.every(isSaid) && !question.words.every(has(own))) return;
-      if (question.words.length && !wording.words.some(isSaid) && (!time || size(question.words) > 2)) return;
-      if (isOtherSubject(question, wording)) return;
-      var isMeanwhile = Boolean(time) && answer.flow && answer.start <= time.end && answer.end >= time.start;
-      if (answer.timed && !(isMeanwhile && time.months > 1 && time.months < 12)) return;
-      if (time && !isMeanwhile && !wording.words.length) return;
-      var worth = 2 * common / (whole + size(own)) + (!isMeanwhile ? 0 : (time.months > 1) === Boolean(answer.year) ? 0.4 : 0.2);
-      if (!own.every(isSaid) && own.every(has(keys.concat(before)))) worth += 0.6; // its subject was named just before
-      found.push({ answer: answer, worth: worth });
-      best = Math.max(best, worth);
-    });
-    return answersOf(found.filter(function (one) { return one.worth >= Math.max(0.5, best - 0.15); }).sort(function (one, other) { return other.worth - one.worth; })).slice(0, MOST_OFFERS);
-  }
-
   // The questions in a text. What asks nothing itself (除了修路，…) stays with its neighbour, whose meaning it changes.
   function partsOf(text) {
     var parts = [], open = "";
@@ -462,12 +432,15 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   // The main figure stands in large type only if it is what was asked for; else the sentence leads, which has all.
   function fitted(answer, question) {
+    if (answer.phone) return answer;
     var isSaid = has(question.words.concat(question.free, question.spare)), isCount = isSaid("几户") || isSaid("几人");
     var isOtherSide = answer.out && (isSaid("收入") && !isSaid("支出") || isSaid("赚") || isSaid("盈"));
     var isPartOfYear = Boolean(question.time) && /^year/.test(answer.url) && answer.start > question.time.start;
     var isOtherKind = isSaid("多少") || isSaid("钱") ? !answer.money && !isCount && isSaid("钱") : isSaid("谁") || isSaid("什么时候") || isSaid("哪里") || isSaid("几人") || isSaid("交");
+    var day = answer.standard && isSaid("什么时候") && !isSaid("多少") && (answer.details || []).find(function (detail) { return /发放/.test(detail); });
+    if (day) return Object.assign({}, answer, { figure: null, sentence: day, details: [answer.sentence].concat(answer.details.filter(function (detail) { return detail !== day; })) });
     if (isOtherSide) return Object.assign({}, answer, { figure: null, title: "", lines: null });
-    return isOtherKind || isPartOfYear || isSaid("新加") || isSaid("支出") && !answer.out ? Object.assign({}, answer, { figure: null }) : answer;
+    return isOtherKind || isPartOfYear || isSaid("新加") || isSaid("一共") && answer.standard || isSaid("支出") && !answer.out ? Object.assign({}, answer, { figure: null }) : answer;
   }
 
   // Only whoever asks 比去年 reads why nothing is compared.
@@ -496,7 +469,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (!found.cards.length) {
         reply.open.push(part);
         reply.isAlike = reply.isAlike || found.alike.length > 0;
-        reply.offers = reply.offers.concat(found.alike.length ? found.alike : isOwn ? nearest(question, today, before) : []);
+        reply.offers = reply.offers.concat(found.alike);
         isClear = isClear && (shown.length > 0 || /^有没有/.test(part) && !question.isVague);
       }
       before = before.concat(question.words, question.free);
@@ -516,19 +489,61 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     });
   }
 
+  function quoteOf(article) {
+    var cells = article.line.split("\t");
+    return { asked: [cells[0]], sentence: cells.slice(1).join(" "), source: article.page.title + " · " + article.page.note, url: article.url, isQuote: true };
+  }
+
+  // Of a standard for several ages, the line for the age that was named is the figure.
+  function forAge(answer, question) {
+    var aged = question.terms.filter(function (term) { return term.age; });
+    var lines = aged.length === 1 ? (answer.lines || []).filter(function (line) { return holdsAge(line[0] + "\t" + line[2], aged[0].age); }) : [];
+    return !aged.length ? answer : Object.assign({}, answer, lines.length === 1 ? { heading: lines[0][0], figure: [lines[0][1]] } : { figure: null });
+  }
+
+  function totalsFor(question, today) {
+    return !totals ? { cards: [], offers: [] } : totals(question, years, function (path) { return pages.get("../" + path); }, function (subject) {
+      return reader.read(subject, today, corpus).terms;
+    }, today);
+  }
+
+  // The ledger's total for a question that names one side and a subject, in whatever order.
+  function totalsByMeaning(question, today) {
+    function isSide(term) { return term.concept && /^(收入|支出)$/.test(term.concept.words[0]); }
+    var sides = question.subjects.filter(isSide), subject = question.subjects.filter(function (term) { return !isSide(term); }).map(function (term) { return term.text; }).join("");
+    if (sides.length !== 1 || !question.kinds.every(has(["amount"])) || question.terms.some(function (term) { return term.isGuess || term.isLoose || term.concept && term.concept.isNarrowing; })) return [];
+    return totalsFor(Object.assign({}, question, { text: subject + (/[挣赚]/.test(sides[0].text) ? "赚" : sides[0].concept.words[0]) + "多少" }), today).cards;
+  }
+
+  function byMeaning(text, today) {
+    var question = meaning.read(text, today), exact = reader.readExactly(text, today);
+    // What a household owes or has paid is not published.
+    if (exact.words[0] === "我" && has(exact.words)("欠") || /收了?[我俺咱]/.test(text)) return { cards: [], offers: [] };
+    var found = meaning.answersFor(question, answers, today, function (fit) {
+      // What holds now also answers a question about this year.
+      var own = fit.answer, holdsNow = (own.standard || !own.money) && !own.flow && !own.timed && exact.time && exact.time.months === 12 && !exact.isEnd && !exact.isVague && exact.time.end >= today && own.end >= exact.time.start;
+      return covers(fit, exact, today) || holdsNow;
+    });
+    var sure = answersOf(found.sure), quotes = meaning.articlesFor(question, articles, today).map(quoteOf);
+    var cards = sure.length > MOST_CARDS ? [] : sure.map(function (answer) { return forAge(fitted(answer, exact), question); });
+    cards = quotes.length && !(cards.length && found.sure[0].worth > CLOSE_FIT) ? quotes : cards.length ? cards : totalsByMeaning(question, today);
+    return { cards: cards, offers: cards.length ? [] : answersOf(found.near).slice(0, MOST_OFFERS) };
+  }
+
   function ask(words, today) {
     var folded = fold(words), reply = answersTo(folded, today), hits = rank(reader.read(folded, today, corpus), needsOf(folded));
-    if (totals && !reply.cards.length && !reply.isAlike && reply.open.length === 1) {
-      var question = reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS);
-      var added = totals(question, years, function (path) { return pages.get("../" + path); }, function (subject) {
-        return reader.read(subject, today, corpus).terms;
-      }, today);
-      var fee = !/一共|总共|合计/.test(folded) && (added.cards[0] || added.offers[0] || {}).fee, fees = fee ? linesOnFee(fee, question) : [];
-      var isListed = has(fees.map(function (hit) { return hit.url; }));
-      if (fees.length) return Object.assign(reply, { hits: fees.concat(hits.filter(function (hit) { return !isListed(hit.url); })) });
-      Object.assign(reply, { cards: added.cards, offers: added.offers.concat(reply.offers), open: added.cards.length ? [] : reply.open });
+    if (reply.cards.length || reply.isAlike || !reply.open.length) return Object.assign(reply, { hits: hits });
+    var question = reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS), none = { cards: [], offers: [] };
+    var added = reply.open.length === 1 ? totalsFor(question, today) : none;
+    var fee = !/一共|总共|合计/.test(folded) && (added.cards[0] || added.offers[0] || {}).fee, fees = fee ? linesOnFee(fee, question) : [];
+    var isListed = has(fees.map(function (hit) { return hit.url; }));
+    if (fees.length) return Object.assign(reply, { hits: fees.concat(hits.filter(function (hit) { return !isListed(hit.url); })) });
+    var meant = meaning && !added.cards.length ? byMeaning(folded, today) : none, open = [];
+    if (meaning && !meant.cards.length && reply.open.length > 1) {
+      meant = byMeaning(reply.open[0], today);
+      open = reply.open.slice(1);
     }
-    return Object.assign(reply, { hits: hits });
+    return { cards: added.cards.concat(meant.cards), offers: added.offers.concat(meant.offers), open: open, hits: hits };
   }
 
   return { add: add, addAnswers: addAnswers, ask: ask, marksIn: marksIn, knows: reader.knows };

@@ -94,21 +94,20 @@
     var others = namedIn(text);
     if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
-    hits = found.hits.filter(function (hit) { return hit.isTop || !cards.some(function (answer) { return hit.url === "../" + answer.url; }); });
+    hits = found.hits.filter(function (hit) { return !cards.some(function (answer) { return !hit.isWhole || !hit.isTop && hit.url === "../" + answer.url; }); });
     shown = 0;
     list.textContent = "";
     drawn.splice(0).forEach(function (element) { element.remove(); });
     document.querySelectorAll("[data-unasked]").forEach(function (element) { element.hidden = Boolean(text); });
     var isAnswered = cards.length > 0 || found.isAlike || hits.slice(0, 3).some(function (hit) { return hit.isWhole; });
     var isOver = Boolean(text) && isReady && !rest && !failed, isUnanswered = isOver && !isAnswered;
-    var said = isUnanswered ? (hits.length ? words.uncomputed : words.unanswered) : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
+    var said = isUnanswered ? words.unanswered : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
     count.textContent = !text ? "" : failed ? words.failed : said || words.reading;
     count.className = "search-count" + (isUnanswered ? " note ask" : isOver ? " sr" : "");
     var above = cards.map(function (answer) { return drawing.cardOf(answer); }).concat(cards.length ? found.open.map(function (part) { return make("p", "note", null, say(words.open, { question: part })); }) : []);
     if (found.offers.length) above.push(drawing.offersOf(found.offers, onOfferedCard));
     others.map(function (village) { return wayTo(village, text); }).concat(above).forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
     if (hits.length) drawn.push(list.parentNode.insertBefore(make("h2", "", null, cards.length ? words.also : isAnswered ? words.recorded : words.nearest), list));
-    if (isOver && isAnswered && hits.length && !cards.length) drawn.push(list.parentNode.insertBefore(make("p", "sub", null, words.unsure), list));
     if (whom) {
       whom.hidden = !isOver && !(text && failed);
       whom.firstElementChild.textContent = isUnanswered ? words.whom : whomTitle;
@@ -136,24 +135,14 @@
     return element;
   }
 
-  // When, what and how much; the cells behind the sum are shown where the query was met there, or where another figure follows.
-  function sentenceOf(text, marks) {
-    var found = /^.*?\d\.\d\d(?: 元)?(?=\t)/.exec(text), places = placesOf(text);
-    var last = Math.max.apply(null, marks.map(function (mark) { return places[mark[0] + mark[1] - 1]; }));
-    return found && last < found[0].length && !/\t[^\t]+ -?[\d,.]+(?: 元)?(?:\t|$)/.test(text.slice(found[0].length)) ? found[0] : text;
-  }
-
-  // Cells stand apart on the result as well. A row's day loses its year only if that is the `year` of its record.
-  function tidy(element, year) {
-    var first = element.firstChild;
-    if (first.nodeType === 3 && first.data.slice(0, 4) === year) {
-      first.data = first.data.replace(/^\d{4}-(\d\d)-(\d\d)(?=\t)/, function (_, month, day) { return say(words.day, { month: Number(month), day: Number(day) }); });
-    }
-    element.childNodes.forEach(function (node) {
-      var text = node.firstChild || node;
-      text.data = text.data.replace(/\.00(?= 元)/g, "").replace(/\t+/g, "　");
+  // A row as a phrase: its first cells, those with a sum, a deadline, a yes or a no, and those where the query was met.
+  // Its day loses the year only if that is the year of its record.
+  function phraseOf(hit) {
+    return hit.line.split("\t").filter(Boolean).filter(function (cell, n) {
+      return ranking.marksIn(fold(cell), hit.terms).length || !/^[A-Z]+[\d-]+$/.test(cell) && (n < 3 || /\d ?元|(?:限|期|止)日? \d{4}-|^\S+ (?:[是否]|不?能)$/.test(cell));
+    }).join("，").replace(/\.00(?= ?元)/g, "").replace(/\b(\d{4})-(\d\d)-(\d\d)\b/g, function (_, year, month, day, at) {
+      return say(!at && year === hit.year ? words.day : words.date, { year: year, month: Number(month), day: Number(day) });
     });
-    return element;
   }
 
   function show() {
@@ -161,13 +150,13 @@
     for (; shown < until; shown++) {
       var hit = hits[shown], row = pieces.appendChild(document.createElement("li")), link = row.appendChild(document.createElement("a"));
       link.href = hit.url;
-      if (!isCounty) hit.marks = ranking.marksIn(fold(hit.line === undefined ? hit.title : hit.line), hit.terms);
+      var phrase = isCounty || hit.line === undefined ? hit.line : phraseOf(hit);
+      if (!isCounty) hit.marks = ranking.marksIn(fold(phrase === undefined ? hit.title : phrase), hit.terms);
       var box = link.appendChild(document.createElement("span"));
       if (hit.line === undefined) marked(hit.title, hit.marks, box);
       else box.append(hit.title);
-      if (hit.note || hit.office) make("small", "", box, [hit.office, hit.note].filter(Boolean).join(" · "));
-      // Blanks are no part of a folded line, so the marks stay where they are when its empty cells are cut off.
-      if (hit.line !== undefined) tidy(marked(sentenceOf(hit.line.trim(), hit.marks), hit.marks, link.appendChild(document.createElement("span"))), hit.year);
+      if (hit.note || hit.office) make("small", hit.isReplaced ? "note" : "", box, [hit.office, hit.note].filter(Boolean).join(" · "));
+      if (phrase !== undefined) marked(phrase, hit.marks, make("span", "", link));
     }
     list.append(pieces);
     more.hidden = shown >= hits.length;
@@ -240,7 +229,7 @@
   function loadVillage() {
     var own = get("0.json"), names = loadNeighbours();
     var isSimplified = !/Hant/.test(document.documentElement.lang);
-    var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), isSimplified || loadTraditional()];
+    var scripts = [loadScript(script.dataset.question), loadScript(script.dataset.ranking), loadScript(script.dataset.cards), script.dataset.totals && loadScript(script.dataset.totals), script.dataset.meaning && loadScript(script.dataset.meaning), isSimplified || loadTraditional()];
     return Promise.all([get("../../search/words.json"), own, loadTold(""), get("answers.json", "").catch(unlessAbsent), own.then(loadStandards), own.then(loadTownship)].concat(scripts)).then(function (got) {
       ownName = got[1].name;
       drawing = cunwuCards(words, say, make);
