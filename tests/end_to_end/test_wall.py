@@ -140,7 +140,7 @@ def test_an_answer_leads_to_its_row_and_the_row_is_ready_to_be_asked_about(phone
     phone.get_by_role("link", name="三组道路付 12000 元").click()
     phone.wait_for_url("**/petitions/2026/#nQ-2026-011")
 
-    assert phone.locator("tr:target").get_by_role("link", name="问这一笔").is_visible()
+    assert phone.locator("tr:target").get_by_role("link", name="问这一条").is_visible()
 
 
 def test_without_scripts_a_group_is_a_jump_and_the_panel_still_serves(browser: Browser, address: str):
