@@ -85,7 +85,7 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
     county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
     for workers in ("1", "2"):
         told = asked("en", "check", "--workers", workers, cwd=county)
-        assert "Checked 2 villages and offices" in told.stdout + told.stderr
+        assert "is missing for September 2026" in told.stdout and "villages and offices" in told.stdout
         assert "逾期" not in told.stdout
 
 
