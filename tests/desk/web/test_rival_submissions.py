@@ -119,4 +119,5 @@ def test_every_later_review_and_balance_names_the_account_that_is_left_out(desk:
         done = supervisor.post(review, APPROVE)
 
     assert "2,345" in page.text
-    assert "这一期没有村集体现金的账，没有算在里面。2026年10月它还有 2,345 元。" in clerk.follow(done).text
+    # With the 56,125.89 of the two entities that September had and October left out.
+    assert "村集体现金的账，没有算在里面（原来还有 58,470.89 元）。" in clerk.follow(done).text
