@@ -240,3 +240,31 @@ def test_a_second_name_and_amount_in_one_list_make_no_second_list():
     report = imported(LIST, "序号,姓名,应发金额,领取人,实发金额;1,田某甲,550,田某丁,550")
 
     assert column(report, "金额") == ["550.00"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "cell", "owner"), [("发包方式", "公开竞价", "村集体"), ("发包方全称", "村委会", "村委会")]
+)
+def test_a_guessed_heading_needs_a_value_that_fits(heading: str, cell: str, owner: str):
+    report = imported(
+        "青石村村集体2026年合同台账", f"合同号,标的,承包方,年租金,{heading};2026-01,鱼塘,农资店,900,{cell}"
+    )
+
+    assert column(report, "主体") == [owner]
+
+
+def test_a_project_keeps_the_number_that_the_sheet_gives_it():
+    report = imported(
+        "青石村2026年工程项目情况表", "项目编号,工程名称,预算,资金来源,进度;2026-17,修路,900,自筹,施工中"
+    )
+
+    assert column(report, "项目号") == ["2026-17"]
+
+
+@pytest.mark.parametrize(("title", "is_asked"), [("青石村2026年经济合同台账", False), ("青石村2026年", True)])
+def test_a_file_s_name_is_asked_about_only_if_the_title_does_not_tell(title: str, is_asked: bool):
+    rows = rows_of("合同号,主体,标的,承包方,年租金;2026-01,村集体,鱼塘,农资店,900")
+
+    report = put(("合同台账新.xlsx", xlsx([[title], *rows])))
+
+    assert (column(report, "标的"), "sheet-words-unread" in told(report)) == (["鱼塘"], is_asked)

@@ -20,6 +20,16 @@ CONTRACTS = "合同号,主体,标的,承包方,年租金\n" + "".join(
     f"2026-0{n},村集体,村口{n}号门面,{party},9600.00\n"
     for n, party in enumerate(("农资店", "小吃店", "理发店", "快递点"), 1)
 )
+ROAD = "项目号,主体,项目,预算,资金来源,进度\n2026-01,村集体,三组道路硬化,90000.00,自筹,施工中\n"
+MINUTES = """议题: 出行的事
+类别: 公益事业
+会议日: "2026-06-26"
+公布日: "2026-06-29"
+主持: 村委会主任
+决议: 同意。
+表决:
+  - {会议: 村民代表会议, 日期: "2026-06-26", 应到: "42", 实到: "39", 同意: "36", 反对: "2", 弃权: "1"}
+"""
 RENT = "收村口1号门面租金,800,"
 
 
@@ -181,3 +191,31 @@ def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root
     schema.write_text(schema.read_text("utf-8").replace("if_used: 备注", ""), "utf-8")
 
     assert (is_asked, built()) == (False, (aspects, True))
+
+
+def test_a_fixed_deposit_is_invested_money_and_its_interest_is_earned(root: Path):
+    table = hand_in(root, 7, "转定期,,30000", "定期到期,10000,", "定期存款利息,150,")
+
+    assert cells(table, "类别") == ["存款投资", "存款投资", "利息"]
+
+
+def test_a_fixed_deposit_that_is_published_as_a_transfer_stays_one(root: Path):
+    hand_in(root, 7, "转定期,,30000,内部转账", more=",类别")
+
+    assert cells(hand_in(root, 7, "转定期,,30000"), "类别") == ["内部转账"]
+
+
+def test_the_meeting_that_was_picked_with_a_project_holds_for_its_next_payment(root: Path):
+    village = next(root.glob("content/*/xi"))
+    for name, text in {"projects/2026.csv": ROAD, "meeting/2026-06-26.yaml": MINUTES}.items():
+        (village / name).parent.mkdir()
+        (village / name).write_text(text, "utf-8")
+    both = {("账.csv", "账", f"4.0 {name}"): True for name in ("项目 2026-01", "决议 2026-06-26")}
+
+    months = (
+        hand_in(root, 7, "付三组道路硬化款,,20000", links=both),
+        hand_in(root, 8, "付三组道路硬化款,,10000"),
+        hand_in(root, 9, "付工程尾款,,9000", said=("关联", "付工程尾款", "项目 2026-01")),
+    )
+
+    assert [cells(one, "关联") + cells(one, "决议") for one in months] == [["项目 2026-01", "2026-06-26"]] * 3

@@ -78,8 +78,8 @@ def test_two_deposits_of_cash_pair_with_their_sum_at_the_bank():
 
 
 def test_a_transfer_that_no_account_receives_gets_a_reminder_unless_the_sheet_calls_it_so():
-    ours = sheet(BOOK, PLAIN, "10-05|收承包费|600|", "10-12|转存定期||4000")
-    hers = sheet(BOOK, f"{PLAIN}|类别", "10-05|收承包费|600||", "10-12|转存定期||4000|内部转账")
+    ours = sheet(BOOK, PLAIN, "10-05|收承包费|600|", "10-12|提取现金||4000")
+    hers = sheet(BOOK, f"{PLAIN}|类别", "10-05|收承包费|600||", "10-12|提取现金||4000|内部转账")
 
     assert [lines(report, "sheet-transfer-alone") for report in (ours, hers)] == [[4], []]
 

@@ -178,11 +178,7 @@ def test_the_halves_of_a_transfer_are_paired_by_day_and_amount(august: Path):
 
     assert "sheet-transfer-paired" in read_back(report)
     entries = zip(column(report, "摘要"), column(report, "类别"), strict=True)
-    assert {text for text, kind in entries if kind == "内部转账"} == {
-        "取备用金",
-        "从信用社领回",
-        "转定期存款",
-    }
+    assert {text for text, kind in entries if kind == "内部转账"} == {"取备用金", "从信用社领回"}
 
 
 def test_a_note_that_names_the_account_counts_for_more_than_last_month(august: Path):

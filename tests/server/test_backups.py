@@ -41,6 +41,9 @@ def kill_when(is_time: Callable[[], bool], *words: str | Path) -> None:
 
 
 def test_a_destroyed_server_comes_back_and_continues_the_auditor_s_log(server):
+    links = "序号,日期,金额,关联,决议,填写人,填写日\n2,2026-08-04,2940.00,,2026-06-26,报账员,2026-09-20\n"
+    (server.work / "content_private/qingxi/qingshi/links.csv").write_text(links, "utf-8")
+    make_backup(read_state(server.store), None, datetime.now(UTC))
     server.correct()
     server.destroy()
 
@@ -56,6 +59,7 @@ def test_a_destroyed_server_comes_back_and_continues_the_auditor_s_log(server):
     assert server.is_continued()
     assert LISTED[0] in server.page(LIST_PAGE)
     assert len(list(server.work.glob("receipts/*/*.jpg"))) == 1
+    assert [path.read_text("utf-8") for path in server.work.rglob("links.csv")] == [links]
 
 
 @pytest.mark.soak

@@ -162,10 +162,15 @@ def test_a_flag_that_was_answered_and_closed_after_its_fix_opens_when_the_fix_is
 
 
 @pytest.mark.slow
-def test_steps_from_the_desk_and_by_hand_both_reach_the_lists_repository():
+def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_repository():
     publishing, name = new_publishing(), "content/qingxi/qingshi/flags.csv"
     head = publishing.server.git("rev-parse", "main")
     publishing.push_by_hand(name, with_step(b"", Step("a", StepKind.ASK, AS_OF)), is_list=True)
+    links, header = name.replace("flags", "links"), "序号,日期,金额,关联,决议,填写人,填写日\n"
+    lines = [f"{n},2026-08-04,2940.00,,2026-06-26,报账员,2026-09-20\n" for n in (1, 2)]
+    publishing.push_by_hand(links, (header + lines[0]).encode(), is_list=True)
+    ours = {publishing.lists.root / links: (header + lines[1]).encode()}
+    publishing.office.write_evidence(lambda: ours, "报账员", NOW)
 
     publishing.office.add_flag_step(
         publishing.lists.root / name,
@@ -180,3 +185,6 @@ def test_steps_from_the_desk_and_by_hand_both_reach_the_lists_repository():
         "b",
     ]
     assert publishing.server.git("rev-parse", "main") == head
+    assert set(publishing.server_lists.git("show", f"main:{links}").split()) == {
+        line.strip() for line in (header, *lines)
+    }

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.desk.clerks import TARGET, Clerk, git
+from tests.support.desk.clerks import TARGET, Clerk, git, work_of
 from tests.support.sample import lean_sample
 
 ENTRY = "1 2026-10-11 8800.00"
@@ -57,3 +57,35 @@ def test_minutes_pick_their_thing_and_the_record_that_they_change(clerk: Clerk):
     assert '<option value="项目 2026-02" selected>项目 2026-02 三组道路硬化' in page.html
     assert '<option value="meeting/2026-02-10">' in page.html
     assert 'value="meeting/2026-03-28"' not in page.html
+
+
+def test_one_answer_at_upload_settles_the_project_and_its_meeting(clerk: Clerk, county: Path):
+    (county / TARGET).unlink()
+    (county / "content/qingxi/qingshi/projects/2026.csv").write_text(
+        "项目号,主体,项目,预算,资金来源,进度\n2026-09,村集体,九组道路硬化,90000.00,自筹,施工中\n", "utf-8"
+    )
+    git(county, "commit", "--quiet", "--all", "--message=工程")
+    book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n2026-10-11,付九组道路硬化工程款,,8800"
+    work = work_of(clerk.put_in("账.csv", book.encode()))
+    page = clerk.get(f"{work}?ask=1")
+    picked = {"link": "3.0 项目 2026-09", "meeting": "3.0 决议 2026-07-28"}
+    assert all(f'<select name="{name}"' in page.html for name in picked)
+
+    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "act": "yes"}
+    clerk.post(f"{work}/links", form | picked)
+
+    (table,) = clerk.context.read(clerk.context.uploads.load(work[-16:])).tables
+    assert [table.draft.records[-1].cells[name] for name in ("关联", "决议")] == [
+        "项目 2026-09",
+        "2026-07-28",
+    ]
+
+
+def test_a_published_entry_takes_both_at_once_and_an_empty_form_takes_nothing_back(
+    clerk: Clerk, county: Path
+):
+    clerk.post("/links/qingshi", {"entry": ENTRY, "link": "项目 2026-02", "meeting": "决议 2026-07-28"})
+    clerk.post("/links/qingshi", {"entry": ENTRY, "link": "", "meeting": ""})
+
+    lines = (county / "content_private/qingxi/qingshi/links.csv").read_text("utf-8").splitlines()
+    assert "项目 2026-02,2026-07-28" in lines[-1]

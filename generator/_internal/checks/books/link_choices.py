@@ -27,6 +27,7 @@ class LinkChoice(NamedTuple):
     key: str
     title: str
     is_likely: bool = False
+    has_meeting: bool = False
 
     @property
     def name(self) -> str:
@@ -54,7 +55,7 @@ def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:
     links = links_of(books)
     link = links[entry]
     choices = [
-        LinkChoice(*thing.ref, thing.name, thing in link.things)
+        LinkChoice(*thing.ref, thing.name, thing in link.things, bool(meetings_of(books).of_thing(thing)))
         for thing in (() if link.refs else links.candidates(entry))
     ]
     if _lacks_meeting(books, entry):

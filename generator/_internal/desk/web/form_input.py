@@ -107,3 +107,11 @@ def parse_submission_form(form: Mapping[str, str]) -> dict[str, str]:
     if days[0] and days[1] and days[1] < days[0]:
         raise BadFormError(_("张贴的最后一天在第一天前面，请核对。"))
     return fields
+
+
+def picked_links(form: Mapping[str, str]) -> list[str]:
+    """Return the names of the thing and the meeting that were picked in the lists of ``link_lists``."""
+    picked = [form[name] for name in ("link", "meeting") if form.get(name)]
+    if not picked:
+        raise BadFormError(_("还没有选。请返回，选好再按。"))
+    return picked

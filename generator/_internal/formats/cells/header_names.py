@@ -111,6 +111,8 @@ class Vocabulary:
         for column in self.schema.fields:
             for alias in column.aliases:
                 names.setdefault(normalise_label(alias), column)
+            if column.name.endswith("号"):
+                names.setdefault(normalise_label(column.name[:-1] + "编号"), column)
         # A column's name takes precedence over another column's alias.
         names |= {normalise_label(column.name): column for column in self.schema.fields}
         return names

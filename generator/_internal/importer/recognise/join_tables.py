@@ -166,6 +166,7 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
         added=(*first.added, *draft.added),
         opening=first.opening if draft.opening is None else draft.opening,
         parts=(*parts, (file, draft.sheet)),
+        headings={**first.headings, **draft.headings},
         claims=(*first.claims, *draft.claims),
     )
 

@@ -21,7 +21,7 @@ from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.finding import Finding, Place
 from generator._internal.system.lazy_regex import lazy_regex
 
-_TRANSFER_WORDS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款|现金|银行|信用社")
+_TRANSFER_WORDS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款|现金|银行|信用社|定期")
 # Among more parts or more candidates, some would add up by chance.
 _MAX_PARTS, _MAX_CANDIDATES = 4, 12
 # Cash that is handed in before a week of holidays reaches the account after it.

@@ -74,6 +74,7 @@ class ParsedTable:
     subject: frozenset[str] = frozenset()
     shorter_span: str = ""
     is_partial: bool = False
+    headings: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def stem(self) -> str:
@@ -172,6 +173,7 @@ def drafts_of(
             ends_early=reading.ends_early,
             unit=origin.unit,
             names=origin.names,
+            headings=plan.headings,
         )
     if not groups:
         raise NoDraftError(shared, tuple(reading.skipped))

@@ -24,8 +24,8 @@ from generator._internal.importer.recognise.rows.row_records import Record
 LinkKey = tuple[str, str, str]
 MOST_QUESTIONS = 3
 _ROLES = ("link", "meeting")
-# How answers.yaml spells the topic, and the answer "none of these".
-_TOPIC, _NONE = "关联", "无"
+# How answers.yaml spells the topic of each role, and the answer "none of these".
+_TOPICS, _NONE = {"link": "关联", "meeting": MEETING}, "无"
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +33,7 @@ class LinkOffer:
     """An entry as the sheet has it, what it may belong to, and the clerk's answer if there is one.
 
     An accepted choice stands first. An answer that ``is_earlier``, published or remembered, holds until she
-    says otherwise.
+    says otherwise. An open offer holds things and meetings, an answered one either.
     """
 
     record: Record
@@ -107,7 +107,8 @@ class LinkQuestions:
 
     def settle(self) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
         """Return the ledger with the accepted links, and all offers, answered or not."""
-        records, offers, learnt, asked = list(self.draft.records), [], {}, 0
+        records, offers, asked = list(self.draft.records), [], 0
+        learnt: dict[tuple[str, str], str] = {}
         entries = (one for one in self.books.entries if one.row.resource.stem == self.draft.stem)
         for entry in sorted(entries, key=lambda one: -one.amount):
             at = entry.row.index
@@ -118,28 +119,40 @@ class LinkQuestions:
                     records[at] = self._without(records[at], offer.choice)
             if not (choices := self._choices(entry)):
                 continue
-            offer = LinkOffer(self.sheet[at], choices)
-            is_named = offer.choice.is_likely and offer.choice.role == "link"
-            # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
-            wording = f"{wording_of(entry.summary)}|{offer.choice.name if is_named else entry.amount}"
-            if not self._is_published(records[at]):
-                offer = offer.answered(self.remembered.answer(_TOPIC, wording), is_earlier=True)
-            is_asked = (
-                not (kept or offer.is_earlier)
-                and asked < MOST_QUESTIONS
-                and is_worth_asking(self.books, entry)
-            )
-            asked += is_asked
-            if answer := self._answer(offer):
-                offer, learnt[wording] = offer.answered(answer), answer
-            if is_asked or offer.is_accepted is not None:
+            answered = list(self._answered(entry, choices, learnt))
+            is_known = kept or (answered and answered[0].is_earlier)
+            if not is_known and asked < MOST_QUESTIONS and is_worth_asking(self.books, entry):
+                asked += 1
+                offers += [] if answered else [LinkOffer(self.sheet[at], choices)]
+            for offer in answered:
                 offers.append(offer)
-            if offer.is_accepted:
-                records[at] = self._with(records[at], offer.choice)
-        for wording, answer in learnt.items():
-            self.remembered.learn(_TOPIC, wording, answer)
+                if offer.is_accepted:
+                    records[at] = self._with(records[at], offer.choice)
+        for key, answer in learnt.items():
+            self.remembered.learn(*key, answer)
         offers.sort(key=lambda offer: offer.record.row)
         return replace(self.draft, records=tuple(records)), tuple(offers)
+
+    def _answered(
+        self, entry: LedgerEntry, choices: Sequence[LinkChoice], learnt: dict[tuple[str, str], str]
+    ) -> Iterator[LinkOffer]:
+        """Yield what is answered of an entry's thing and of its meeting; add new answers to ``learnt``."""
+        is_named = choices[0].is_likely and choices[0].role == "link"
+        # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
+        subject = f"{wording_of(entry.summary)}|{choices[0].name if is_named else entry.amount}"
+        for role, topic in _TOPICS.items():
+            offer = LinkOffer(self.sheet[entry.row.index], tuple(one for one in choices if one.role == role))
+            if not offer.choices:
+                continue
+            if not self._is_published(self.draft.records[entry.row.index]):
+                offer = offer.answered(self.remembered.answer(topic, subject), is_earlier=True)
+            if answer := self._answer(offer):
+                offer, learnt[topic, subject] = offer.answered(answer), answer
+            if offer.is_accepted is not None:
+                yield offer
+            if offer.is_accepted and not offer.choice.has_meeting:
+                # Its meeting holds for the thing's later payments, however they are worded.
+                subject = offer.choice.name
 
     def _column(self, role: str) -> str:
         return self.draft.item.schema.name_of(role) or ""

@@ -184,7 +184,8 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[Topic, t
         for one in table.findings
         if one.finding.code == UNSURE_CATEGORY
     }
-    guesses = [(Topic.LINK, offer.record) for offer in table.links if not offer.is_earlier]
+    linked = {_place(offer.record): offer.record for offer in table.links if not offer.is_earlier}
+    guesses = [(Topic.LINK, record) for record in linked.values()]
     guesses += (
         (Topic.CATEGORY, record)
         for record in table.draft.records

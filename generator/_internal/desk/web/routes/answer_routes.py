@@ -11,7 +11,7 @@ from generator._internal.desk.submissions.privacy_check import reason_of
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit, sheet_url
-from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.form_input import BadFormError, picked_links, text_field
 from generator._internal.desk.web.uploads import Upload
 from generator._internal.desk.web.views.proof_view import figure_key
 from generator._internal.desk.web.views.row_choices import row_of
@@ -82,18 +82,18 @@ def names(key: str) -> Response:
 
 @answers.post("/works/<key>/links")
 def link(key: str) -> Response:
-    """Store which thing or meeting an entry belongs to, if any, or take that back."""
+    """Store which thing and meeting an entry belongs to, if any, or take that back."""
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
-        named = (form.get("file", ""), form.get("sheet", ""), form.get("link", ""))
-        links = {other: answer for other, answer in upload.links.items() if other != named}
+        named = [(form.get("file", ""), form.get("sheet", ""), name) for name in picked_links(form)]
+        links = {other: answer for other, answer in upload.links.items() if other not in named}
         if form.get("act") not in ("yes", "no"):
             return replace(upload, links=links)
         offers = (offer for table in context.read(upload).report.placed for offer in table.links)
-        if named not in (offer.key_of(choice) for offer in offers for choice in offer.choices):
+        if set(named).difference(offer.key_of(choice) for offer in offers for choice in offer.choices):
             raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
-        return replace(upload, links={**links, named: form["act"] == "yes"})
+        return replace(upload, links=links | dict.fromkeys(named, form["act"] == "yes"))
 
     return apply_edit(context, key, edit, next_url(key))
 

@@ -14,7 +14,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.desk.web.app_context import current_context
-from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.form_input import BadFormError, picked_links
 from generator._internal.messages import _
 from generator._internal.model.village import distinct_names
 from generator._internal.records.find_files import LINKS
@@ -84,7 +84,7 @@ def of_village(village: str) -> str:
 @links.post("/links/<village>")
 def state(village: str) -> Response:
     """Store what an entry belongs to; without a ``link``, take back what was stored."""
-    context, chosen = current_context(), request.form.get("link", "")
+    context, chosen = current_context(), picked_links(request.form) if "link" in request.form else []
     role = context.role_in({"role": "报账员"})
 
     def make() -> Mapping[Path, bytes]:
@@ -96,9 +96,9 @@ def state(village: str) -> Response:
             )
         entry = next((one for one in books.net_entries if _name(one) == request.form.get("entry")), None)
         cells = {
-            one.role: one.cell for one in (link_choices(books, entry) if entry else ()) if one.name == chosen
+            one.role: one.cell for one in (link_choices(books, entry) if entry else ()) if one.name in chosen
         }
-        if entry is None or (chosen and not cells):
+        if entry is None or len(cells) != len(chosen):
             raise BadFormError(_("这张表已经变了。请返回，刷新以后再填。"))
         before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}
         content = with_line(

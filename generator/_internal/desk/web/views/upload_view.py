@@ -280,10 +280,12 @@ class MappingView:
     """The form in which a clerk maps headings, missing columns and spellings.
 
     ``headings`` are (heading, mapped column), ``missing`` (column, constant, enum values, description),
-    ``spellings`` (column, spelling, mapped value, enum values).
+    ``spellings`` (column, spelling, mapped value, enum values). ``others`` are the headings that nothing
+    is asked about, each with the column that it is read as.
     """
 
     headings: tuple[tuple[str, str | None], ...]
+    others: tuple[tuple[str, str], ...]
     columns: tuple[str, ...]
     missing: tuple[tuple[str, str, tuple[str, ...], str], ...]
     spellings: tuple[tuple[str, str, str, tuple[str, ...]], ...]
@@ -315,10 +317,18 @@ def mapping_view(
         category = table.draft.item.schema.name_of("category") or ""
         spellings |= {(category, summary): "" for _record, summary in unsure_categories(tab, table)}
     spellings |= upload.values
-    if not (headings or names or spellings):
+    listed = set(map(normalise_label, headings))
+    others = {
+        text: name
+        for table in imported_tables
+        for text, name in table.draft.headings.items()
+        if text not in listed and not hides(text)
+    }
+    if not (headings or others or names or spellings):
         return None
     return MappingView(
         headings=tuple((text, name) for text, name in headings.items() if not hides(text)),
+        others=tuple(others.items()),
         columns=tuple(fields) or _all_columns(imported, tab),
         missing=tuple(
             (

@@ -41,6 +41,7 @@ class ColumnPlan:
     ``label_values`` are field values taken from section headings, by row and the block's first column;
     ``villages`` are village names taken from them, by row. ``serial`` is the field of row numbers,
     ``numbered`` that field if the importer must generate it. ``around`` are the sheet and file names.
+    ``headings`` gives the field of every heading, "" where it is no field by itself.
     """
 
     blocks: list[TableBlock] = field(default_factory=list)
@@ -55,6 +56,7 @@ class ColumnPlan:
     passed: set[int] = field(default_factory=set)
     label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
     villages: dict[int, str] = field(default_factory=dict)
+    headings: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)

@@ -63,6 +63,8 @@ def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     figures = draft.cells.figures(label)
     if column.is_numeric:
         return bool(figures) and not _is_other_figure(label, column)
+    if not _has_allowed_word(draft, label, column):
+        return False
     if (
         figures
         and column.role == "group"
@@ -70,6 +72,16 @@ def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     ):
         return False
     return not (figures and _NUMERIC_WORDS.search(_extra_words(label, column)))
+
+
+def _has_allowed_word(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
+    """Return whether any cell holds a word that a field allows; a ledger's category may be any word."""
+    allowed = column.constraints.get("enum")
+    if not allowed or (column.role == "category" and draft.vocabulary.sides):
+        return True
+    spellings = (text for name, text in draft.setting.spellings if name == column.name)
+    words = (*map(normalise_label, allowed), *spellings)
+    return any(word in text for text in draft.cells.texts(label).values() for word in words)
 
 
 def _extra_words(label: HeadingLabel, column: Field) -> str:

@@ -122,6 +122,8 @@ def _plan_block(draft: BlockDraft) -> TableBlock:
     villages = village_column(draft) if villages is None else villages
     check_dropped_columns(draft)
     _finish(draft, areas)
+    fields = {column.index: column.field.name for column in draft.columns}
+    draft.plan.headings |= {label.text: fields.get(label.column, "") for label in labels}
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     columns = tuple(sorted(draft.columns, key=lambda column: column.index))
     return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides, captions)

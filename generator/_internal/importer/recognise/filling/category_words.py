@@ -115,6 +115,11 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
     return max(found, key=lambda hit: hit[:2])[2] if found else ""
 
 
+def is_fixed_deposit(summary: str, category: str) -> bool:
+    """Return whether what was recognised as a transfer goes to or comes from a fixed deposit."""
+    return category == _TRANSFER and bool(_FIXED_DEPOSIT.search(normalise_label(summary)))
+
+
 def doubtful_category(summary: str, keywords: Keywords, side: str) -> str:
     """Return the best guess for a summary that speaks of two categories at once, else ""."""
     text = normalise_label(summary)

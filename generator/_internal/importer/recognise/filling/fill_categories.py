@@ -22,6 +22,7 @@ from generator._internal.importer.recognise.filling.category_words import (
     accuses,
     category_of_the_rest,
     doubtful_category,
+    is_fixed_deposit,
     recognise_category,
     span_of,
     without_names,
@@ -31,6 +32,7 @@ from generator._internal.importer.recognise.rows.row_records import Record, Tabl
 from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.nature import Nature
 from generator._internal.system.lazy_regex import lazy_regex
 
 _ACCOUNT_HEADING = lazy_regex("(?:对方|对应|总账|明细|会计|[一二三]级)*科目(?:名称|全称)?")
@@ -202,6 +204,11 @@ class _CategoryChooser:
         recognised = recognise_category(category_text, keywords, among) or recognise_category(
             summary + category_text, keywords, among
         )
+        if not span and is_fixed_deposit(summary, recognised) and self._on_record(record) != recognised:
+            # As a transfer it would be out of the totals too.
+            for kind, nature in self._item.natures.items():
+                if nature is Nature.INVESTED:
+                    return kind, False
         if recognised or (span and span.default_category):
             record.inferred.add(self._category)
             return recognised or (span.default_category if span else ""), True
@@ -221,11 +228,14 @@ class _CategoryChooser:
         meant = span.default_category if span else _on_side(category_text, keywords)
         return meant if meant in self._item.natures else ""
 
-    def _kept(self, record: Record, keywords: Keywords, span: CategorySpan | None, category_text: str) -> str:
-        """Return the category under which an entry is published, unless the sheet now says otherwise."""
+    def _on_record(self, record: Record) -> str:
         schema = self._item.schema
         published = self._published(record.cells.get(schema.name_of("date") or "", ""))
-        kept = agreed(row[self._category] for row in rows_like(record, published, schema))
+        return agreed(row[self._category] for row in rows_like(record, published, schema))
+
+    def _kept(self, record: Record, keywords: Keywords, span: CategorySpan | None, category_text: str) -> str:
+        """Return the category under which an entry is published, unless the sheet now says otherwise."""
+        kept = self._on_record(record)
         check = self._item.check(RunningBalance)
         # Transfers are paired anew.
         if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):

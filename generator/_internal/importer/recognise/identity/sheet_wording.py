@@ -64,6 +64,10 @@ def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: 
     added = {column.name for columns in draft.added for column in columns.columns.values()}
     is_dated = not is_of_persons and day is not None and day not in added
     is_picked = sheet.asked.outer_folders is None
+    title = first.value if first else ""
+    is_titled = draft.village.name in title and any(
+        name in title for name in (draft.item.title, *draft.item.called)
+    )
     subject: set[str] = set()
     doubts: dict[str, SheetText] = {}
     for number, text in enumerate((*describing, *outer)):
@@ -79,8 +83,9 @@ def with_checked_wording(draft: ParsedTable, texts: Sequence[SheetText], sheet: 
             subject.update(particular if is_of_persons else () if is_picked else unknown)
         if is_of_persons and not is_picked and text.where in (Where.FILE, Where.TAB):
             subject.update(_COPY.findall(text.value))
-        if is_dated or (is_outer and not is_of_persons):
-            # With dated rows, only words about the place or the year still matter.
+        is_mere_name = is_outer or (is_picked and is_titled and text.where is Where.FILE)
+        if is_dated or (is_mere_name and not is_of_persons):
+            # Where the rows or the title say what it is, only words about the place or the year matter.
             years = [word for word in unknown if text.where is Where.TAB and "年" in word]
             unknown = [*years, *_regions(text.value, parsed.rest, index)]
         if unknown:
