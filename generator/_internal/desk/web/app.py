@@ -7,14 +7,11 @@ from __future__ import annotations
 
 import secrets
 import traceback
-from collections.abc import Callable
-from functools import cache, partial
 from pathlib import Path
 
 from flask import Flask, Response, g, redirect, request
 from flask_wtf.csrf import CSRFError, CSRFProtect  # type: ignore[import-untyped]
 from werkzeug.exceptions import HTTPException
-from werkzeug.routing import Rule
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.accounts.account import AccountError
@@ -58,22 +55,9 @@ from generator._internal.system.disk_errors import is_disk_full
 BODY_LIMIT = 10 * SIZE_LIMIT
 
 
-class _LazyRule(Rule):
-    """A route whose code for ``url_for`` is compiled on first use: that is most of ``create_app``."""
-
-    def _compile_builder(self, append_unknown: bool = True) -> Callable[..., tuple[str, str]]:
-        builder = cache(partial(super()._compile_builder, append_unknown))
-
-        def build(rule: Rule, /, **values: object) -> tuple[str, str]:
-            return builder()(rule, **values)
-
-        return build
-
-
 def create_app(context: AppContext) -> Flask:
     """Return the application that answers for ``context``."""
     app = Flask(__name__, static_folder="static", template_folder="templates")
-    app.url_rule_class = _LazyRule
     app.config.update(
         SECRET_KEY=_secret(context.home),
         MAX_CONTENT_LENGTH=BODY_LIMIT,
