@@ -45,7 +45,10 @@ disclosure:
   answers:
     summary:
       asked: [选举大会在哪里开的, 选举怎么计票]
-      say: "选举大会的日子是 {大会日期}，会场在{会场}，结果公布日是 {公布日期}。"
+      say: "选举大会定在{大会日期}。"
+      also:
+        - {say: "会场：{会场}。"}
+        - {say: "结果公布日是{公布日期}。"}
   laws:
     stages: {part: 议程, stage: 环节, date: 日期, order: [清点人数, 推选工作人员, 竞职发言, 领票投票, 公开唱票计票, 当场公布]}
     date_order: {rules: [{dates: [大会日期, 公布日期]}]}

@@ -44,7 +44,10 @@ disclosure:
     summary:
       question: "{项目}招标选了谁，多少钱？"
       asked: ["{项目}是谁中标的", 招标结果, 工程有几家报价]
-      say: "{项目}有 {报价家数}报价，{中选单位}以 {中选价}中选，控制价是 {控制价}。"
+      say: "{项目}由{中选单位}以 {中选价}中选。"
+      also:
+        - {say: "参加报价 {报价家数}。"}
+        - {say: "控制价 {控制价}。"}
       heading: 中选价
       figure: 中选价
       lines: {title: 各家报价, by: 单位, figure: 报价, part: 报价, qualifiers: [{say: "{结果}"}, {where: {是否合格: [不合格]}, say: "{是否合格}"}]}

@@ -22,6 +22,8 @@ _DATA_MODULES = {
     "checks/arithmetic/stray_totals.py",
     "checks/elections/quorum.py",
     "model/item.py",
+    "site/community_terms.py",
+    "site/village/home_subjects.py",
     "checks/calendar/obligations.py",
     "model/resource.py",
     "desk/submissions/submit.py",

@@ -117,7 +117,7 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
 def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villager):
     text = villager.read(villager.page.locator(".hero .big"), villager.page.locator("#money"))
 
-    for told in ("66.9", "村委会", "44,278.21", "村集体", "612,903.18", "组级集体", "11,847.68"):
+    for told in ("66.9", "村委会", "44,278.21", "村集体", "612,903.18", "各村民小组", "11,847.68"):
         assert told in text
 
 

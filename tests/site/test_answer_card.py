@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.site.answers.answer import Answer, AnswerLine
+from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.parsing import Parsed
 
@@ -44,3 +45,8 @@ def test_lines_that_cannot_be_compared_have_no_bars(tmp_path: Path, values: tupl
     lines = tuple(AnswerLine("甲", "", None if value is None else Decimal(value)) for value in values)
 
     assert "<rect" not in card(tmp_path, DEBT._replace(lines=lines))
+
+
+def test_the_first_sentence_carries_the_big_figure(books):
+    for item, figure in (("contracts", "107,800 元"), ("projects", "235,800 元"), ("assets", "748,480 元")):
+        assert figure in item_answers(books["qingshi"], item)[0].sentence

@@ -65,6 +65,12 @@ def test_a_community_says_whose_money_it_is(books):
     assert home_view(books["hexin"], digest="").heading == "社区的钱"
 
 
+def test_a_community_has_no_village_rules_and_no_village_cadres(sites):
+    for url, word, own in (("", "村规民约", "居民公约"), ("cadre_pay/", "村组干部", "社区干部")):
+        text = page_at(sites["hexin"], url).content
+        assert own in text and word not in text and word in page_at(sites["qingshi"], url).content
+
+
 def test_an_office_without_money_begins_with_its_name_and_a_township_lists_its_villages(sites):
     assert Parsed(page_at(sites["county"], "").content).texts("h1") == ["示范县"]
     assert Parsed(page_at(sites["qingxi"], "").content).texts("h1") == ["清溪镇"]

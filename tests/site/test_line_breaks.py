@@ -7,7 +7,7 @@ import re
 import pytest
 from markupsafe import Markup
 
-from generator._internal.site.templating.escaping import no_break, small_suffix
+from generator._internal.site.templating.escaping import figure_rows, no_break, small_suffix
 
 
 @pytest.mark.parametrize(
@@ -16,7 +16,7 @@ from generator._internal.site.templating.escaping import no_break, small_suffix
         ("收入 12.1 万元，花了 8,589.80 元。", ["12.1 万元", "8,589.80 元"]),
         ("比上期多 2.0 万亿元", ["2.0 万亿元"]),
         ("2026 年 3 月 5 日至 3 月 20 日张贴", ["2026 年 3 月 5 日", "3 月 20 日"]),
-        ("2026 年村委会，第 4 笔，共 41 户（人）", ["2026 年", "4 笔", "41 户"]),
+        ("截至2026年3月，第 4 笔，共 41 户（人）", ["2026年3月", "4 笔", "41 户"]),
         ("-1,234.56 元", ["-1,234.56 元"]),
         ("合同 2024-03、记-001、1200", []),
     ],
@@ -24,6 +24,20 @@ from generator._internal.site.templating.escaping import no_break, small_suffix
 def test_a_figure_stays_with_its_unit_and_a_date_in_one_piece(text: str, kept: list[str]):
     assert re.findall('<span class="whole">(.*?)</span>', no_break(text)) == kept
     assert re.sub("</?span[^>]*>", "", no_break(text)) == text
+
+
+@pytest.mark.parametrize(
+    ("text", "figures"),
+    [
+        ("应收 9,600 元，已收 0 元。", [" 9,600 元", " 0 元"]),
+        ("到期日是2031年10月31日。", ["2031年10月31日"]),
+        ("还有 1,800 元没有收到。", []),
+        ("备注：先付 300 元。", []),
+    ],
+)
+def test_further_figures_stand_in_rows_and_lose_no_word(text: str, figures: list[str]):
+    assert re.findall("<b>(.*?)</b>", figure_rows(text)) == figures
+    assert figure_rows(text).striptags() == text
 
 
 def test_words_of_others_stay_words():

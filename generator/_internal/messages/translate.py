@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import lru_cache, wraps
+from types import MappingProxyType
 from typing import Any, TypeVar
 
 from generator._internal.messages.languages import Language
@@ -14,6 +15,7 @@ from generator._internal.messages.languages import Language
 # None means the source language, simplified Chinese: a county with one language pays for no lookups.
 _translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
+_terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
@@ -40,7 +42,7 @@ def ngettext(message: str, number: int) -> str:
 def translate_term(text: str) -> str:
     """Return a term of the schemas or settings (a title, column or category) in the current language."""
     language = _language.get()
-    return text if language is None else language.terms.get(text, text)
+    return _terms.get().get(text, text) if language is None else language.terms.get(text, text)
 
 
 def current_language() -> Language | None:
@@ -80,6 +82,16 @@ def use_language(language: Language | None) -> Iterator[None]:
     finally:
         _language.reset(language_token)
         _translator.reset(translator_token)
+
+
+@contextmanager
+def use_terms(terms: Mapping[str, str]) -> Iterator[None]:
+    """Within the block, say ``terms`` of the source language in other words."""
+    token = _terms.set(terms)
+    try:
+        yield
+    finally:
+        _terms.reset(token)
 
 
 @contextmanager

@@ -28,7 +28,7 @@ from generator._internal.site.parts.number_text import (
     month_of,
     rounded_amount,
 )
-from generator._internal.site.templating.escaping import no_break, small_suffix, small_unit
+from generator._internal.site.templating.escaping import figure_rows, no_break, small_suffix, small_unit
 from generator._internal.site.templating.template_compiler import (
     LocalisedBytecodeCache,
     TranslatingCodeGenerator,
@@ -97,6 +97,7 @@ class Renderer:
         self._environment.filters["anchor"] = tel_link
         self._environment.filters["spoken"] = spoken_row
         self._environment.filters["whole"] = no_break
+        self._environment.filters["figure_rows"] = figure_rows
         self._environment.filters["aside"] = small_suffix
         self._environment.tests["naming"] = names_somebody  # type: ignore[assignment]
         self._environment.tests["private"] = has_private_lines

@@ -30,7 +30,7 @@ from generator._internal.site.answers.time_spans import (
     unfinished_gaps,
 )
 from generator._internal.site.ledger_summary import covered_until
-from generator._internal.site.parts.number_text import YUAN, day
+from generator._internal.site.parts.number_text import YUAN, day, month_day
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.passing_money import moved_remarks
 
@@ -52,7 +52,7 @@ def _period_wording(village_data: VillageData, resources: Sequence[Resource]) ->
     span, last = period.title, _last_day(village_data, resources)
     if last != period.end:
         wording = _("{period}（记到 {day}）") if last else _("{period}（还没有过完）")
-        span = wording.format(period=span, day=day(last))
+        span = wording.format(period=span, day=month_day(last))
     remarks = tuple(remarks_on(village_data, resources))
     source, url = village_data.once(source_of, resource), village_data.item_url(resource.item.name)
     if len(resources) == 1:

@@ -9,7 +9,7 @@ from generator._internal.messages import _, ngettext
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource, postings_of
 from generator._internal.site.answers.remarks.later_votes import vote_kind
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.number_text import day, month_day
 from generator._internal.site.rules.articles import stated_start
 from generator._internal.site.village_data import VillageData
 
@@ -65,7 +65,7 @@ def year_span(village_data: VillageData, resources: Sequence[Resource]) -> str:
 
 def _recorded_until(village_data: VillageData, span: str, resource: Resource) -> str:
     last = village_data.covered_until(resource) or resource.period.start
-    return _("{period}（记到 {day}）").format(period=span, day=day(last))
+    return _("{period}（记到 {day}）").format(period=span, day=month_day(last))
 
 
 def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> Iterator[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from functools import cache
 from itertools import repeat
@@ -20,6 +21,7 @@ from generator._internal.messages import _, ngettext, translate_term
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.table import Table
+from generator._internal.site.parts.number_text import day
 from generator._internal.site.templating.escaping import escape_html, needs_escaping
 
 # The columns that a folded row shows beside its name: the date, and an amount or a status.
@@ -269,6 +271,8 @@ def _escaped_cell(value: Any, *, is_enum: bool) -> str:
         return ""
     if isinstance(value, bool):
         return _yes_or_no(value)
+    if isinstance(value, date):
+        return day(value)
     return escape_html(translate_term(value) if is_enum else value)
 
 
@@ -312,6 +316,8 @@ def format_cell(field: Field, value: Any) -> str:
         return ""
     if isinstance(value, bool):
         return _yes_or_no(value)
+    if isinstance(value, date):
+        return day(value)
     if field.is_numeric and (field.type != "integer" or field.unit):
         decimals = places_of(field)
         return f"{value:,f}" if decimals is None else f"{value:,.{decimals}f}"

@@ -92,7 +92,7 @@ def size_text(size: int) -> str:
 
 @cached_per_language(4_096)
 def day(value: date | None) -> str:
-    """Return a date with its year: 2026 年 3 月 5 日."""
+    """Return a date with its year: 2026年3月5日."""
     if value is None:
         return ""
     return _("{year} 年 {month} 月 {day} 日").format(
@@ -106,7 +106,7 @@ def weekday(value: date) -> str:
 
 
 def month_of(value: date) -> str:
-    """Return the month of a date: 3 月."""
+    """Return the month of a date: 3月."""
     return _("{month} 月").format(month=value.month, month_name=month_name(value.month))
 
 
@@ -117,7 +117,7 @@ def day_beside(value: date, year: int) -> str:
 
 
 def month_day(value: date | None) -> str:
-    """Return a date without its year: 3 月 5 日."""
+    """Return a date without its year: 3月5日."""
     if value is None:
         return ""
     return _("{month} 月 {day} 日").format(

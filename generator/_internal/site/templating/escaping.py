@@ -10,9 +10,11 @@ from markupsafe import Markup, escape
 
 # Values of these types never need escaping.
 _SAFE_TYPES = (int, date)
-# A figure with its unit (12.3 万元), a date or a part of one (2026 年 3 月 5 日).
+# A figure with its unit (12.3 万元), a date or a part of one (2026年3月5日).
 _UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处]"
-_FIGURE_OR_DATE = re.compile(rf"(?<![\w.,-])-?\d[\d,.]*(?: (?:{_UNIT}))?(?: \d+ 月)?(?: \d+ 日)?")
+_DATE = r"(?<!\d)(?:\d{4}年)?\d\d?月(?:\d\d?日)?"
+_FIGURE_OR_DATE = re.compile(rf"{_DATE}|(?<![\w.,-])-?\d[\d,.]* (?:{_UNIT})")
+_ROW = re.compile(rf"([^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,3}}|{_DATE}(?=。))([，。])")
 _TRAILING_NOTE = re.compile(r"（[^（）]*）$")
 _TRAILING_UNIT = re.compile(r"(?<=\d) ([^\d]+)$")
 
@@ -42,9 +44,16 @@ def needs_escaping(text: str) -> bool:
 @lru_cache(maxsize=4_096, typed=True)
 def no_break(text: str) -> Markup:
     """Return ``text`` as HTML in which no line ends within a figure, its unit or a date."""
-    # Only text with a blank can break inside a figure, and most texts have none.
-    html = _FIGURE_OR_DATE.sub(_unbreakable_span, escape_html(text)) if " " in text else escape_html(text)
+    html = _FIGURE_OR_DATE.sub(lambda match: f'<span class="whole">{match[0]}</span>', escape_html(text))
     return Markup(html)  # noqa: S704 (escaped first)
+
+
+def figure_rows(text: str) -> Markup:
+    """Return a sentence as HTML; if all its clauses end in a figure, each is a row of a small table."""
+    if _ROW.sub("", text):
+        return no_break(text)
+    row = Markup('<span class="head">{}<b>{}</b><i hidden>{}</i></span>')
+    return Markup().join(row.format(*cells) for cells in _ROW.findall(text))
 
 
 def small_suffix(text: str) -> Markup:
@@ -57,8 +66,3 @@ def small_unit(text: str) -> Markup:
     """Return a figure as HTML with the unit behind it wrapped in ``<small>``."""
     small = _TRAILING_UNIT.sub(lambda match: f"<small> {match[1]}</small>", escape_html(text))
     return Markup(small)  # noqa: S704 (escaped first)
-
-
-def _unbreakable_span(match: re.Match[str]) -> str:
-    # A figure without a blank cannot break.
-    return f'<span class="whole">{match.group()}</span>' if " " in match.group() else match.group()

@@ -17,6 +17,7 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import UNREGISTERED, Publication, Resource
 from generator._internal.model.spoken_references import reference_of
 from generator._internal.model.table import ZERO, Table
+from generator._internal.site.community_terms import own_terms
 from generator._internal.site.downloads.data_package import publish_resource
 from generator._internal.site.parts.html_tables import TableLayout, rows_html
 from generator._internal.site.parts.number_text import day, exact_amount
@@ -115,7 +116,8 @@ def poster_view(
     ``log_head`` is the SHA-256 of the newest line of the publication log, "" in a county without one.
     """
     published = publish_resource(village_data, resource)
-    page = period_view(village_data, resource, published)
+    with own_terms(village_data):
+        page = period_view(village_data, resource, published)
     table = village_data.tables.get(resource.path)
     rows = _row_count(resource) if table is not None else 0
     fits = rows <= most_rows

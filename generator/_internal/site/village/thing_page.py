@@ -363,7 +363,7 @@ def _field_values(entry: Entry) -> Iterator[tuple[str, str]]:
     for column in entry.table.schema.fields:
         value = entry.cell(column.name)
         if value is not None and column.role not in ("lead", "receipts"):
-            yield heading(column), day(value) if isinstance(value, date) else format_cell(column, value)
+            yield heading(column), format_cell(column, value)
 
 
 def _url(village_data: VillageData, entry: Entry) -> str:

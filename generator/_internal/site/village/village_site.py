@@ -8,6 +8,7 @@ from dataclasses import replace
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.languages import Language
 from generator._internal.model.site import File, NavEntry, Page, Site
+from generator._internal.site.community_terms import own_terms
 from generator._internal.site.downloads.data_package import ResourceFiles, package_file, publish_resource
 from generator._internal.site.downloads.data_zip import zipped_package
 from generator._internal.site.entitlement.entitlement_page import entitlement_page
@@ -45,14 +46,16 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
     published = published_of(village_data)
     package = package_file(village_data, published)
     zipped = zipped_package(village_data, published)
-    pages = _pages(village_data, renderer, villages, published, package, len(zipped.content))
+    with own_terms(village_data):
+        pages = _pages(village_data, renderer, villages, published, package, len(zipped.content))
+        nav, answers = _nav(village_data), answers_file(village_data)
     digests = {path: downloads.digest for path, downloads in published.items()}
     files = [file for downloads in published.values() for file in downloads.files]
     files += [downloads.copy for downloads in published.values() if downloads.copy is not None]
     return Site(
         site_name(village_data),
         village_data.url,
-        _nav(village_data),
+        nav,
         pages,
         (
             *files,
@@ -60,7 +63,7 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
             zipped,
             calendar_file(village_data),
             *index_files(village_data, pages),
-            answers_file(village_data),
+            answers,
             titles_file(village_data, digests),
             *feed_files(village_data, pages),
             *correction_feed(village_data),

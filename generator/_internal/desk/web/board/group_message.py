@@ -15,6 +15,7 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.named_persons import has_private_lines, names_somebody
+from generator._internal.site.community_terms import own_terms
 from generator._internal.site.downloads.data_package import publish_resource
 from generator._internal.site.parts.number_text import day, exact_figure, rounded_amount
 from generator._internal.site.village.home_page import week_lines
@@ -54,7 +55,8 @@ def group_messages(
 
 def group_message(data: VillageData, resource: Resource, address: str) -> GroupMessage:
     """Return what 发到群里 gives on the page of ``resource``; points.js reads the same from that page."""
-    view, place = period_view(data, resource, publish_resource(data, resource)), data.village.name
+    with own_terms(data):
+        view, place = period_view(data, resource, publish_resource(data, resource)), data.village.name
     title, bill = view.title if place in view.title else f"{place} {view.title}", view.bill
     answer = bill.answer if bill else view.answer
     texts = view.rules.shared if view.rules else view.texts

@@ -73,7 +73,12 @@ class DeclaredAnswer:
         sentence = self._sentences.said(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
             return None
-        details = list(self._details(rows))
+        told = list(self._details(rows))
+        details = [text for text, _has_figure in told]
+        # A further sentence keeps a blank figure from silencing the first; a known figure belongs in it.
+        if rule.figure not in first.say and (text := next((text for text, has in told if has), "")):
+            details.remove(text)
+            sentence = _("{first}，{second}").format(first=sentence.rstrip("。."), second=text)
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
         details += self._shares(rows, figure) if figure else ()
         heading = self._figures.filled(translate_term(rule.heading), rows, first.rows) if figure else None
@@ -114,8 +119,8 @@ class DeclaredAnswer:
             details=tuple(details),
         ).noting(self._remarks(rows, "".join((sentence, *details))))
 
-    def _details(self, rows: Rows) -> Iterator[str]:
-        """Yield the further sentences that can be said; ``rows`` are those of the first."""
+    def _details(self, rows: Rows) -> Iterator[tuple[str, bool]]:
+        """Yield the further sentences, and whether each has the main figure of the first one's ``rows``."""
         rule, first = self._rule, self._rule.sentences[0]
         for further in rule.sentences[1:]:
             own = self._figures.chosen(self._resource, further.rows)
@@ -124,12 +129,12 @@ class DeclaredAnswer:
             if 0 < len(own.rows) < len(rows.rows) and (columns := unsaid_conditions(first.rows, further)):
                 count = self._figures.figure(own, further.rows, COUNT, "") or number(len(own.rows), _(ROW))
                 text = with_conditions(text, further.rows, columns, count.text)
-            yield text
+            yield text, rule.figure in further.say and further.rows == first.rows
         if rule.each:
             phrases = (*due_phrases(self._village, self._figures.tables, rows), self._figures.own_note(rows))
-            yield from (_("{text}。").format(text=text) for text in phrases if text)
+            yield from ((_("{text}。").format(text=text), False) for text in phrases if text)
         if rule.remark:
-            yield translate_term(rule.remark)
+            yield translate_term(rule.remark), False
 
     def _remarks(self, rows: Rows, said: str) -> Iterator[str]:
         """Yield why the answer is replaced or incomplete, the weightiest reason first."""

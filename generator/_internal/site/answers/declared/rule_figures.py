@@ -32,7 +32,7 @@ from generator._internal.site.answers.remarks.later_votes import record_name
 from generator._internal.site.answers.remarks.repeats import repeats_a_person, restate_each_other
 from generator._internal.site.answers.running_figures import is_running, table_day
 from generator._internal.site.answers.time_spans import is_part, previous, year_span
-from generator._internal.site.parts.number_text import day, qualified
+from generator._internal.site.parts.number_text import day, month_day, qualified
 from generator._internal.site.village_data import VillageData
 
 ROW = N_("条")
@@ -181,12 +181,14 @@ class RuleFigures:
             span = _("到 {day}").format(day=day(period.end))
         elif time == "to_date":
             # A row's figures run from its start, but a table need not list all that there ever was.
-            span = (_("据 {span}的记录") if self.rule.each else _("{span}的表里")).format(span=span)
+            span = _("据 {span}的记录").format(span=span)
         elif time != "record" and village.has_come(period.start) and not village.is_whole(resource):
             last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
             is_dated = last is not None and period.start <= last and village.has_come(last)
             wording = _("{period}（记到 {day}）") if is_dated else _("{period}（还没有过完）")
-            span = wording.format(period=span, day=day(last))
+            if not is_dated and span == village.now("year").title:
+                wording = _("今年以来")
+            span = wording.format(period=span, day=month_day(last))
         return document_span(village, span, resource) if self.is_part or resource.item.is_document else span
 
 

@@ -96,9 +96,13 @@ class RuleSentences:
         return money
 
     def _with_span(self, text: str, choice: RowChoice) -> str:
-        is_record = self._rule.time == "record" and not choice.is_over_year
-        opening = _("据 {span}的记录，{text}") if is_record else _("{span}，{text}")
-        return opening.format(span=self._figures.span_of(choice), text=text)
+        span, period = self._figures.span_of(choice), self._resource.period
+        # The day of a record need not be that of its events, or the last that its figures cover.
+        is_dated = period.kind == "day" or span != period.title
+        is_record = self._rule.time == "record" and not choice.is_over_year and is_dated
+        return (_("据 {span}的记录，{text}") if is_record else _("{span}，{text}")).format(
+            span=span, text=text
+        )
 
     def _blank_cells(self, rows: Rows, choice: RowChoice) -> Iterator[str]:
         """Yield which rows could not be chosen; only things, such as contracts, are named."""

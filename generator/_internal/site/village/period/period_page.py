@@ -431,7 +431,7 @@ def _header_fields(resource: Resource) -> tuple[tuple[str, str], ...]:
         value: Any = record.get(field.name)
         if value is None or field.role in ("text", "lead", "changes"):
             continue
-        pairs.append((heading(field), day(value) if field.type == "date" else format_cell(field, value)))
+        pairs.append((heading(field), format_cell(field, value)))
     return tuple(pairs)
 
 

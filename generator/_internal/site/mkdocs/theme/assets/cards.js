@@ -13,6 +13,17 @@ self.cunwuCards = function (words, say, make) {
     return parent;
   }
 
+  // The markup of the filter figure_rows.
+  function rowsOf(text, item) {
+    var ROW = /([^：；。 ]{1,18}?)( -?\d[\d,.]* [\u4e00-\u9fff]{1,3}|\d{4}年\d+月\d+日(?=。))([，。])/g;
+    if (text.replace(ROW, "")) item.append(text);
+    else text.replace(ROW, function (all, label, figure, mark) {
+      var row = make("span", "head", item, label);
+      make("b", "", row, figure);
+      make("i", "", row, mark).hidden = true;
+    });
+  }
+
   // The markup of parts.bars.
   function linesOf(lines, isOutgoing, parent) {
     var rows = make("ul", "rows", parent);
@@ -44,9 +55,9 @@ self.cunwuCards = function (words, say, make) {
       var exact = make("p", "sub head", hero);
       found.figure.slice(1).filter(Boolean).forEach(function (part) { exact.append(make("span", "", null, part), " "); });
     }
-    make("p", "", found.figure ? body : hero, found.sentence).dataset.sentence = "";
+    make("p", "", hero, found.sentence).dataset.sentence = "";
     var further = (found.details || []).length && make("ul", "further", body);
-    if (further) found.details.forEach(function (text) { make("li", "", further, text); });
+    if (further) found.details.forEach(function (text) { rowsOf(text, make("li", "", further)); });
     if (found.source) make("span", "", icon("paper", make("p", "src", body)), found.source);
     var buttons = make("p", "btns", body), listen = icon("listen", make("button", "btn on", buttons));
     listen.type = "button";

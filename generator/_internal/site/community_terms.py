@@ -1,0 +1,28 @@
+"""Words the items' titles and questions for a community, which is no village."""
+
+from __future__ import annotations
+
+from contextlib import AbstractContextManager
+
+from generator._internal.messages.translate import use_terms
+from generator._internal.site.village_data import VillageData
+
+_WORDS = {
+    "村规民约": "居民公约",
+    "村组干部": "社区干部",
+    "村干部": "社区干部",
+    "村委会": "居委会",
+    "村里": "社区",
+}
+
+
+def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
+    """Return the context in which a place's pages are made. No word within a record is replaced."""
+    terms: dict[str, str] = {}
+    if village_data.village.kind == "community":
+        items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
+        for text in {text for item in items for text in (item.title, item.question, item.description)}:
+            for word, own in _WORDS.items():
+                if word in text and own not in text:
+                    terms[text] = terms.get(text, text).replace(word, own)
+    return use_terms(terms)
