@@ -26,7 +26,7 @@ disclosure:
       asked: [干部报酬和误工补贴一共发了多少钱]
       say: "干部报酬和误工补贴共发 {发放金额:sum}。"
       also:
-        - {where: {计算单位: [月]}, having: 发放金额, say: "其中按月领的，最高的一项标准是每人每月 {标准:largest}；一个人可能领几项。"}
+        - {where: {计算单位: [月]}, having: 发放金额, say: "其中按月领的，单项最高每月 {标准:largest}。"}
         - {over: year, say: "共发 {发放金额:sum}。"}
       heading: 报酬和误工补贴共发
       figure: "发放金额:sum"
@@ -37,7 +37,7 @@ disclosure:
       where: {计算单位: [月, 年]}
       say: "按月、按年领的报酬共发 {发放金额:sum}。"
       also:
-        - {where: {计算单位: [月, 年]}, say: "不论是不是村干部都算在里面：{岗位:list}。"}
+        - {where: {计算单位: [月, 年]}, say: "包括这些岗位：{岗位:list}。"}
         - {over: year, where: {计算单位: [月, 年]}, say: "共发 {发放金额:sum}。"}
       heading: 按月、按年领的报酬
       figure: "发放金额:sum"

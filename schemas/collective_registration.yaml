@@ -25,7 +25,7 @@ disclosure:
   answers:
     summary:
       asked: [集体经济组织登记了没有, 集体有多少成员, 一共多少股]
-      say: "{名称:latest}最近一次登记是 {登记日:latest}。"
+      say: "{名称:latest}最近一次登记是{登记日:latest}。"
       also:
         - {say: "成员 {成员数:latest}。"}
         - {say: "份额 {份额数:latest}。"}

@@ -31,7 +31,7 @@ disclosure:
       counts: 个
       time: record
       say: "社区营造项目 {count}，本年用了 {本年已用:sum}，预算还剩 {剩余:sum}。"
-      heading: "{year} 年已用"
+      heading: "{year}年已用"
       figure: "本年已用:sum"
   laws:
     sums: {rules: [{is: 累计已用, of: [以前年度已用, 本年已用]}, {is: 剩余, of: [周期预算], less: [累计已用]}]}

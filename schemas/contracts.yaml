@@ -49,11 +49,11 @@ disclosure:
       time: record
       say: "承包租赁合同共 {count}。"
       also:
+        - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
         - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
-        - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
         - {having: 欠收, say: "{标的:list}还有 {欠收:sum}没有收到。"}
-      heading: "{year} 年已收"
+      heading: "{year}年已收"
       figure: "已收:sum"
       lines:
         title: 包给谁，一年多少钱
@@ -71,13 +71,13 @@ disclosure:
       time: record
       say: "{标的}的承包方是{承包方}。"
       also:
-        - {where: {关系: [村干部, 村干部近亲属]}, say: "承包方是{关系}。"}
         - {say: "一年 {年租金}。"}
+        - {where: {关系: [村干部, 村干部近亲属]}, say: "承包方是{关系}。"}
         - {say: "合同总额 {合同总额}。"}
         - {say: "本年应收 {本年应收}，已收 {已收}。"}
         - {having: 欠收, say: "还有 {欠收}没有收到。"}
-        - {say: "从 {开始日}起。"}
-        - {say: "到期日是 {到期日}。"}
+        - {say: "从{开始日}起。"}
+        - {say: "到期日是{到期日}。"}
         - {where: {状态: [已到期, 已终止]}, say: "合同{状态}。"}
       heading: 年租金
       figure: 年租金
@@ -87,8 +87,8 @@ disclosure:
       having: 欠收
       time: record
       say: "{标的:list}还有 {欠收:sum}没有收到。"
-      none: 表里没有记着本年欠收的承包费和租金。
-      heading: "{year} 年还没有收到"
+      none: 表中没有本年欠收的承包费和租金。
+      heading: "{year}年还没有收到"
       figure: "欠收:sum"
       lines: {title: 该向谁收, by: 合同号, figure: 欠收, note: "{承包方}", label: "{标的}"}
     relatives:

@@ -44,7 +44,7 @@ disclosure:
         note: "{事由:list}"
         out: true
         also:
-          - {say: "约定 {约定日}还"}
+          - {say: "约定{约定日}还"}
     due:
       question: 别人欠我们多少钱，是谁欠的？
       asked: [别人一共欠村里多少钱, 别人欠多少钱, 欠村里多少钱, 欠集体多少钱, 别人一共欠集体多少钱, 谁欠集体的钱, 谁欠村里的钱, 谁欠村里的钱没还, 村里的钱谁欠着, 还有多少钱没收回来, 还有多少钱要收, 有多少钱要收, 还有多少欠款没收, 债权有多少]
@@ -89,7 +89,7 @@ disclosure:
       where: {种类: [借款, 应付款, 其他债务]}
       say: "{主体:list}欠{对方} {期末余额:sum}，是{事由:list}。"
       also:
-        - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "表里写的还款日是 {约定日:list}。"}
+        - {where: {种类: [借款, 应付款, 其他债务]}, having: 期末余额, rows: several, say: "表里写的还款日是{约定日:list}。"}
       heading: "{主体:list}欠{对方}"
       figure: "期末余额:sum"
     debtor:

@@ -32,7 +32,7 @@ disclosure:
       none: 没有新收到的捐赠。
       also:
         - {having: 收到, where: {计量单位: [元, 万元]}, say: "其中捐款 {收到:sum}。"}
-        - {having: 收到, say: "写了折价的，合计 {折价:sum}。"}
+        - {having: 收到, say: "已折价的合计 {折价:sum}。"}
         - {having: 使用, where: {计量单位: [元, 万元]}, say: "动用捐款 {count}，共 {使用:sum}。"}
         - {over: year, having: 收到, say: "共收到捐赠 {count}。"}
         - {over: year, having: 收到, where: {计量单位: [元, 万元]}, say: "其中捐款 {收到:sum}。"}

@@ -38,7 +38,7 @@ disclosure:
     summary:
       asked: [有几个网格, 巡逻了几次]
       time: record
-      say: "划了网格 {网格数}，共 {户数}；巡逻 {巡逻次数}。"
+      say: "共有网格 {网格数}，共 {户数}；巡逻 {巡逻次数}。"
   laws:
     counts: {rules: [{stated: 网格数, part: 网格}, {stated: 巡逻次数, part: 巡逻}]}
     part_totals: {rules: [{stated: 户数, part: 网格, of: 户数}]}

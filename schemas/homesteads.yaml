@@ -42,7 +42,7 @@ disclosure:
       counts: 户
       having: 批准面积
       say: "这一批批准宅基地 {count}，合计 {批准面积:sum}。"
-      remark: 批给了谁，公示期内看名单；公示期满的名单只留条数，不再显示姓名。
+      remark: 批给了谁，只在公示期内显示。
       closed: 批给了谁，只在公示期内显示。
       heading: 批准宅基地
       figure: count

@@ -29,11 +29,11 @@ disclosure:
   answers:
     summary:
       asked: [这个季度集体赚了多少, 季度收益]
-      say: "这是{主体}到 {截止日}的收益。"
+      say: "这是{主体}到{截止日}的收益。"
       also:
-        - {say: "本期净收益 {本期净收益}。"}
         - {say: "本年累计净收益 {本年累计净收益}。"}
-      heading: "{year} 年累计净收益"
+        - {say: "本期净收益 {本期净收益}。"}
+      heading: "{year}年累计净收益"
       figure: 本年累计净收益
   laws:
     sums:

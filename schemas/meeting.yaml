@@ -56,7 +56,7 @@ disclosure:
     summary:
       question: "「{议题}」是怎么定的？"
       asked: [最近开会定了什么, "{议题}多少人同意"]
-      say: "{span}的会议，议的是「{议题}」。"
+      say: "{span}开会讨论「{议题}」。"
       also:
         - {say: "决议：{决议:brief}。"}
         - {part: 表决, rows: each, say: "{会议}实到 {实到}，同意 {同意}，反对 {反对}，弃权 {弃权}。"}

@@ -31,7 +31,7 @@ disclosure:
       counts: 项
       say: "救灾救助款物登记了 {count}。"
       also:
-        - {where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}，结存 {结存:sum}。", none: 没有记作「资金」的。}
+        - {where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}，结存 {结存:sum}。", none: 没有资金类款项。}
         - {where: {种类: [资金]}, having: 上期结存, say: "资金的上期结存 {上期结存:sum}。"}
         - {where: {种类: [物资]}, say: "物资有{名称:list}。"}
         - {over: year, where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}。"}

@@ -42,7 +42,7 @@ disclosure:
       counts: 个
       say: "名册列了 {count}职务。"
       also:
-        - {part: 名单, say: "按姓名算，任职的共 {姓名:persons}，名册上的小组长也算在里面。"}
+        - {part: 名单, say: "任职人员（含名册上的小组长）共 {姓名:persons}。"}
         - {say: "任期：{任期}。"}
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:
@@ -53,7 +53,7 @@ disclosure:
       rows: one
       say: "{组织}的{职务}是{姓名}。"
       also:
-        - {say: "任期到 {届满日}。"}
+        - {say: "任期到{届满日}。"}
     shared_post:
       question: "谁是{职务}？"
       asked: ["{职务}是谁", "{职务}叫什么名字"]

@@ -25,7 +25,7 @@ disclosure:
     summary:
       asked: [公章盖了几次, 公章用在哪里]
       counts: 次
-      say: "登记用印 {count}，最近一次是 {用印日:latest}。"
+      say: "登记用印 {count}，最近一次是{用印日:latest}。"
   laws:
     distinct: {rules: [{columns: [批准人, 保管人]}]}
     requires: {rules: [{filled: [会议决议], where: {重大事项: [是]}}]}

@@ -64,6 +64,7 @@ disclosure:
       asked: ["多少岁能领{项目}", "{项目}几岁开始领", "{项目}要满多少岁"]
       each: 项目
       having: 年龄起
+      time: record
       say: "{项目}从 {年龄起:smallest}起发，每{单位} {标准:range}。"
   laws:
     limits: {rules: [{less: 年龄起, more: 年龄止}]}

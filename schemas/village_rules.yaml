@@ -69,7 +69,7 @@ disclosure:
     adopted:
       question: 是哪天通过的？
       asked: [村规民约是哪天通过的, 村规民约是什么时候定的, 居民公约是哪天通过的]
-      say: "{名称}在 {通过日期}通过。"
+      say: "{名称}在{通过日期}通过。"
   laws:
     stages: {part: 步骤, stage: 步骤, date: 日期, order: [征集民意, 拟定草案, 提请审核, 审议表决, 备案公布]}
     continuous: {rules: [{part: 条款, column: 条}]}

@@ -8,7 +8,7 @@ import re
 import pytest
 from babel.messages.catalog import Catalog
 
-from generator._internal.config.translations import placeholder_problem
+from generator._internal.config.translations import load_language, placeholder_problem
 from tests.catalogue import (
     LOCALE,
     MARKS,
@@ -154,3 +154,11 @@ def test_the_rule_notices_a_message_translated_at_import(source: str):
 
 def test_the_rule_passes_a_message_translated_in_a_function():
     assert import_time_calls('def f():\n    return _("村")\nG = lambda: _("村")', ("_",)) == []
+
+
+def test_a_county_s_translation_of_the_date_with_blanks_still_holds(tmp_path):
+    path = tmp_path / "site_config/locale/de.po"
+    path.parent.mkdir(parents=True)
+    path.write_text('msgid "{month} 月 {day} 日"\nmsgstr "{day}. {month_name}"\n', encoding="utf-8")
+
+    assert load_language(tmp_path, "de").say("{month}月{day}日") == "{day}. {month_name}"

@@ -79,7 +79,7 @@ def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its
     ):
         assert words in picture.words
     assert picture.words.index("12,000元") < picture.words.index("8,400元") < picture.words.index("2,460元")
-    assert "9 月 30 日账上有 669,029.07 元" in text
+    assert "9月30日账上有 669,029.07 元" in text
 
     page.get_by_role("button", name="复制文字").click()
     page.get_by_text("已复制").wait_for()
@@ -90,7 +90,7 @@ def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its
 
 def test_every_kind_of_page_passes_on_its_own_answer(page: Page, address: str):
     for url, figure in (
-        ("qingshi/year/2026/", "2026 年"),
+        ("qingshi/year/2026/", "2026年"),
         ("qingshi/debts/2026Q3/", "137,800 元"),
         ("qingshi/distribution/2025/", "50 元"),
         ("qingshi/notice/2026-08-03--water/", "停水"),
@@ -112,7 +112,7 @@ def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, ad
     picture, text = shared(page)
 
     assert picture.misfits == [] and "青石村" in picture.words and "66.9万元" in picture.words
-    assert "青石村（到 2026 年 9 月 30 日" in text and "账上还有 66.9 万元" in text and "不排名次" in text
+    assert "青石村（截至2026年9月30日" in text and "账上还有 66.9 万元" in text and "不排名次" in text
 
 
 def test_the_newest_bill_passes_on_the_address_that_its_year_keeps(page: Page, address: str):
@@ -174,18 +174,18 @@ def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
         "title": "很长的村名" * 20,
         "heading": "账上还有",
         "figure": "-9,999.9 亿元",
-        "below": [huge, "到 2026 年 9 月 30 日"],
+        "below": [huge, "截至2026年9月30日"],
         "tiles": [{"label": "收入" * 9, "figure": huge, "tone": tone} for tone in ("in", "out")],
         "linesTitle": "最大的几笔" * 9,
         "lines": [{"label": "很长的摘要" * 20, "figure": figure} for figure in (huge, "字" * 40, "")],
-        "days": [{"when": "10 月 25 日以前", "text": "很长的通知" * 20}] * 9,
+        "days": [{"when": "10月25日以前", "text": "很长的通知" * 20}] * 9,
         "source": "很长的表名" * 20,
-        "today": "2026 年 10 月 20 日",
+        "today": "2026年10月20日",
         "isDemo": True,
     }
     for more in (
         {},
-        {"sentences": ["很长的话 1,234.56 元，" * 90], "remarks": ["没有算在里面。"]},
+        {"sentences": ["很长的话 1,234.56 元，" * 90], "remarks": ["未计入。"]},
         {"text": "x" * 4000},
     ):
         picture = Picture.of(page, page.evaluate("cunwuPicture", crowded | more))
@@ -198,10 +198,10 @@ def test_long_texts_and_huge_or_negative_figures_fit(page: Page):
 def test_the_heading_of_the_days_keeps_to_one_line_beside_their_number(page: Page):
     for name in ("qr.js", "picture.js"):
         page.add_script_tag(path=ROOT / "generator/_internal/site/mkdocs/theme/assets" / name)
-    days = [{"when": "2 月 28 日截止", "text": "缴费"}] * 19
-    page.evaluate("cunwuPicture", {"title": "杨湾村", "days": days, "today": "2026 年 12 月 27 日"})
+    days = [{"when": "2月28日截止", "text": "缴费"}] * 19
+    page.evaluate("cunwuPicture", {"title": "杨湾村", "days": days, "today": "2026年12月27日"})
 
-    assert "从 2026 年 12 月 27 日起，记住这几天" in page.evaluate("drawn.map(one => one[0])")
+    assert "从2026年12月27日起，记住这几天" in page.evaluate("drawn.map(one => one[0])")
 
 
 def test_a_meeting_s_resolution_is_passed_on_once(page: Page, address: str):

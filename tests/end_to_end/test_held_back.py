@@ -106,7 +106,7 @@ def test_its_page_says_which_version_is_held_since_when_where_and_why(planted: P
     found = planted.page(PAGE)
 
     assert f"本表有 {planted.errors} 处待更正，更正前不公布这张表" in found.texts("b")
-    assert f"扣下的版本：{planted.version}，自 2026 年 10 月 9 日起" in found.texts("p")
+    assert f"扣下的版本：{planted.version}，自2026年10月9日起" in found.texts("p")
     assert any(text.startswith(f"第 {planted.line} 行 「") for text in found.texts("li"))
     assert "待更正" in found.texts("span")
 
@@ -144,9 +144,9 @@ def test_totals_leave_it_out_and_say_so(planted: Planted):
     item = planted.page("qingshi/finance/index.html")
     year = planted.page("qingshi/year/2026/index.html")
 
-    assert "2026年3月 财务收支待更正，没有计入这一页的数（结余除外）" in home.texts("p")
+    assert "2026年3月 财务收支待更正，本页未计入（结余除外）" in home.texts("p")
     assert "2026年3月 财务收支待更正，没有计入下面的数" in item.texts("p")
-    assert "到 2026 年 9 月 30 日，账上结余 669,029.07 元。" in home.texts("p")
+    assert "截至2026年9月30日，账上结余 669,029.07 元。" in home.texts("p")
     # March took in 84,007.12 of the year's 476,495.86, and spent 39,934.00 of 447,634.60.
     assert "收入 392,488.74 元，支出 407,700.60 元。" in year.text
     assert [text for text in year.texts("p") if "3" in text and "待更正" in text]

@@ -70,7 +70,7 @@ def test_the_sample_s_pages_take_its_own_day_for_today_whenever_they_are_opened(
 
     assert page.locator("table.rows tbody tr").count() == 41
     assert "还有 9 天" in page.locator("[data-due]").first.inner_text()
-    assert page.get_by_text("今天算作 2026 年 10 月 20 日").is_visible()
+    assert page.get_by_text("今天算作2026年10月20日").is_visible()
 
 
 def test_a_real_county_s_today_is_the_day_in_china_wherever_the_phone_is(opened: Callable[[datetime], Page]):
@@ -88,7 +88,7 @@ def test_a_page_that_lies_open_loses_its_names_when_the_day_ends_in_china(opened
     page.clock.run_for(120_000)
 
     assert page.locator("table.rows").count() == 0
-    assert "公示期已满（到 2026 年 10 月 29 日为止）" in page.locator("article").inner_text()
+    assert "公示期已满（到2026年10月29日为止）" in page.locator("article").inner_text()
 
 
 def test_a_page_that_is_opened_too_late_shows_nobody_and_leads_on(opened: Callable[[datetime], Page]):

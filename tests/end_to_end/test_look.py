@@ -106,7 +106,7 @@ def test_a_township_s_page_shows_its_villages_money_and_leads_to_them(page: Page
     page.goto(f"{address}qingxi/")
     card = page.locator(".villages a", has_text="青石村")
 
-    assert "66.9 万元" in card.inner_text() and "到 2026 年 9 月 30 日" in card.inner_text()
+    assert "66.9 万元" in card.inner_text() and "截至2026年9月30日" in card.inner_text()
     card.click()
     page.wait_for_url(f"{address}qingshi/")
 
@@ -117,4 +117,4 @@ def test_without_scripts_a_township_s_figures_are_one_tap_away(browser: Browser,
         page.goto(f"{address}qingxi/")
         page.get_by_role("link", name="看各村的账").click()
 
-        assert "到 2026 年 8 月 31 日" in page.locator(".villages a", has_text="竹园村").inner_text()
+        assert "截至2026年8月31日" in page.locator(".villages a", has_text="竹园村").inner_text()

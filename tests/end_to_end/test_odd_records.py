@@ -108,7 +108,7 @@ def test_a_first_period_is_compared_with_nothing(phone: Page, long_ledger: Page,
 def test_sums_are_worded_in_yuan_wan_yi_and_ten_thousands_of_yi(phone: Page, long_ledger: Page, address: str):
     assert "支出 1,008.99 元" in long_ledger.locator(SAID).first.inner_text()
     assert long_ledger.locator("table.sum tr > *").all_inner_texts()[:2] == [
-        "8 月 31 日账上有",
+        "8月31日账上有",
         "-999,999,999,999.99 元",
     ]
 
@@ -120,8 +120,8 @@ def test_months_that_are_missing_are_named_in_one_sentence(phone: Page, address:
     phone.goto(address + "odd/")
 
     assert phone.locator("p.held").all_inner_texts() == [
-        "2026年5月 财务收支待更正，没有计入这一页的数（结余除外）",
-        "2026 年 1 至 4 月、7 至 8 月还没有公开，没有计入这一页的数（结余除外）",
+        "2026年5月 财务收支待更正，本页未计入（结余除外）",
+        "2026年1至4月、7至8月还没有公开，本页未计入（结余除外）",
     ]
 
 
@@ -167,7 +167,7 @@ def test_one_record_none_and_a_heading_alone_each_say_what_they_are(phone: Page,
     assert phone.locator("caption").inner_text() == "共 1 条，全部列出"
 
     phone.goto(address + "odd/debts/")
-    assert "村里登记：本期没有这一项" in phone.locator("article").inner_text()
+    assert "本期无公开事项" in phone.locator("article").inner_text()
 
     phone.goto(address + "odd/finance/2026-05/")
     assert "本表有 1 处待更正" in phone.locator("article").inner_text()

@@ -165,7 +165,7 @@ def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(villag
     card = village.locator("[data-answer]").last
 
     assert "名单有 2 份，共 6 条" in card.inner_text() and "丙" not in card.inner_text()
-    assert "6 月 18 日的名单不在公示期，不显示姓名" in card.inner_text()
+    assert "6月18日的名单不在公示期，不显示姓名" in card.inner_text()
     link = card.get_by_role("link", name="看原表")
     assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
 
@@ -191,7 +191,7 @@ def test_the_township_s_late_and_corrected_records_are_told_without_a_tap(villag
 
 @pytest.mark.parametrize("question", ["今年收多少花多少，比去年呢？", "今年收支怎么样？跟去年比呢？"])
 def test_a_question_about_last_year_is_told_first_why_nothing_is_compared(village: Page, question: str):
-    assert "不作比较。2025 年 10 至 12 月，收入" in replies(village, [question])[question]["sentence"]
+    assert "不作比较。2025年10至12月，收入" in replies(village, [question])[question]["sentence"]
 
 
 @pytest.mark.parametrize(
@@ -356,7 +356,7 @@ def test_a_computed_answer_has_the_figure_of_the_time_and_the_side_asked_for(vil
         "支书一个月拿多少钱": "2,400",
         "几户吃低保，一个月多少，新加了几户？": "每户每月 410 元至 1,160 元",
         "wubaohu yige yue duoshao qian": "每户每月 1,001 元。",
-        "村干部有哪些人": "13 个职务。按姓名算，任职的共 11 人",
+        "村干部有哪些人": "13 个职务。任职人员（含名册上的小组长）共 11 人",
     }
     found = replies(village, list(wanted))
 

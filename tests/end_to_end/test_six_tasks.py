@@ -79,8 +79,8 @@ class Villager:
         self.taps += 1
 
     def open_topic(self, name: str) -> None:
-        """Tap one of the doors of the village's page."""
-        self.tap(self.page.get_by_role("navigation", name="全部公开内容").get_by_role("link", name=name))
+        """Tap one of the subjects or doors of the village's page."""
+        self.tap(self.page.locator(".four, .doors").get_by_role("link", name=name).first)
 
     def read(self, *answers: Locator) -> str:
         """Look for the answers from the top of the screen on, read them, and return them."""
@@ -127,12 +127,12 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
     page = villager.page
     text = villager.read(page.locator("[data-sentence]").first, page.locator(".say").first)
 
-    for told in ("121", "69,811.50 元", "要查自己家的一份，请本人向村里的服务窗口查询"):
+    for told in ("121", "69,811.50 元", "要查自己家的一份，请本人到服务窗口查询"):
         assert told in text
 
 
 def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
-    villager.open_topic("选举与班子")
+    villager.open_topic("选举")
     villager.tap(villager.page.get_by_role("link", name=re.compile("换届选举")).first)
     page = villager.page
     text = villager.read(page.locator(".won p").first, page.get_by_text("至少要").first)
@@ -172,11 +172,11 @@ def test_a_reader_finds_that_breaking_a_rule_is_not_fined(villager: Villager):
 
 
 def test_a_reader_finds_when_the_term_ends_and_whether_one_may_vote_by_proxy(villager: Villager):
-    villager.open_topic("选举与班子")
+    villager.open_topic("选举")
     term = villager.page.locator("[data-sentence]").inner_text()
     villager.tap(villager.page.get_by_role("link", name="能不能委托"))
 
-    assert "任期到 2031 年 4 月 17 日" in term
+    assert "任期到2031年4月17日" in term
     assert "不得超过三人" in villager.read(villager.page.locator(".guide:target p").first)
 
 

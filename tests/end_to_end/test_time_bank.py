@@ -43,7 +43,7 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
 
     assert found.texts("h1") == ["2026年第三季度 时间银行"]
     assert (
-        "上期结余（6 月 30 日）15.50 ＋ 本期存入6.50 － 本期支取4.00 ＝ 本期结余（9 月 30 日）18.00"
+        "上期结余（6月30日）15.50 ＋ 本期存入6.50 － 本期支取4.00 ＝ 本期结余（9月30日）18.00"
         in found.texts("section")
     )
     assert "2026年第三季度，时间银行共 6 条。" in found.texts("p")
@@ -73,7 +73,7 @@ def test_the_time_bank_has_its_place_in_the_menu_the_item_page_and_the_category(
 
 def test_the_time_bank_falls_due_in_every_village(county: Path):
     assert any(
-        text.startswith("2026年第三季度 时间银行应在 2026 年 10 月 15 日前公开")
+        text.startswith("2026年第三季度 时间银行应在2026年10月15日前公开")
         for text in page(county, "zhuyuan/calendar/index.html").texts("a")
     )
 

@@ -89,7 +89,7 @@ def web(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Web]:
 
 @pytest.mark.parametrize("slug", CODES)
 def test_an_old_address_and_an_old_code_lead_to_the_old_village_s_own_pages(web: Web, slug: str):
-    assert "已于 2026 年 3 月 31 日撤销，本站保留原有公开内容" in web.page(f"/{slug}/")
+    assert "已于2026年3月31日撤销，本站保留原有公开内容" in web.page(f"/{slug}/")
     assert web.goal(f"/{CODES[slug]}/") == f"/{slug}/"
     assert web.goal(f"/{CODES[slug]}") == f"/{slug}/"
 
@@ -101,7 +101,7 @@ def test_an_address_that_was_printed_for_a_table_still_shows_it_and_who_goes_on(
     assert "修三组路灯" in before
     assert "撤销" not in before
     assert "修三组路灯" in after
-    assert re.search(r'已于 2026 年 3 月 31 日撤销.* <a href="../../../xi/">看由谁接续</a>', after)
+    assert re.search(r'已于2026年3月31日撤销.* <a href="../../../xi/">看由谁接续</a>', after)
     assert web.goal(f"/{CODES['xi']}/finance/2026-02/") == printed
 
 

@@ -22,7 +22,7 @@ START, END, DAY = date(2026, 1, 10), date(2026, 1, 25), date(2026, 3, 1)
 SHOWN = (
     '<head><meta name="description" content="一共"></head><article class="x">\n<h1>高龄津贴</h1>\n'
     '<p class="sub"><span>谁领了？</span> <span class="chip ok"><time datetime="2026-01-25" '
-    'data-due="2026-01-25">公示至 1 月 25 日</time></span></p>\n<p class="say">一共</p>\n'
+    'data-due="2026-01-25">公示至1月25日</time></span></p>\n<p class="say">一共</p>\n'
     '<table class="rows"><tr><td>田某甲</td></tr></table>\n'
     '<h2>谁审核的</h2>\n<p>民政专干编制</p>\n<p class="proof">来源</p>\n</article>\n<footer>脚</footer>'
 )
@@ -56,8 +56,8 @@ def test_the_totals_of_the_published_rows_are_reported_and_what_names_nobody_sta
 def test_a_page_gives_only_the_last_day_when_the_first_is_unknown(county: Path, tmp_path: Path):
     page = closed_page(SHOWN, closed(county, tmp_path, start=None), None).decode()
 
-    assert "2026 年 1 月 25 日" in page
-    assert "2026 年 1 月 10 日" not in page
+    assert "2026年1月25日" in page
+    assert "2026年1月10日" not in page
     assert "150.00" in page
 
 

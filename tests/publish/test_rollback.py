@@ -168,7 +168,7 @@ def test_a_page_of_a_list_comes_back_as_it_would_be_built_that_day(work: Path):
 
     assert built.returncode == 0, built.stderr
     # In the place of how it stands, which the register of then does not know, it says that it was changed.
-    assert "2026 年 3 月 21 日换成了不在公示期时的样子" in back
+    assert "2026年3月21日换成了不在公示期时的样子" in back
     page = article_of((work / "county/site" / LIST).read_text(encoding="utf-8"))
     assert "金额合计 550.00 元" in page
     assert without_state(back) == without_state(page)

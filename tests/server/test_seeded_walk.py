@@ -97,9 +97,7 @@ class Walk:
         # By page, the last amount that it showed.
         self.spent = _amounts(self.pages)
         # A walk that cannot read the pages would find every step harmless.
-        assert all(re.search(r"\.00 .*9 月 20 日", " ".join(text)) for text in self.pages.values()), (
-            self.pages
-        )
+        assert all(re.search(r"\.00 .*9月20日", " ".join(text)) for text in self.pages.values()), self.pages
         assert len(self.pages) == 3 and all("元" in text[0] for text in self.pages.values()), self.pages
         assert [_paid(self.years[slug]) for slug in VILLAGES] == [1000, 1000], self.years
         self.forbidden: list[str] = []

@@ -19,7 +19,7 @@ LINES = (
     AnswerLine("建筑队", "37,850 元", Decimal(37_850)),
 )
 DEBT = Answer(
-    "debts", "owed", ("欠多少？",), "村里欠 137,850 元。", "到 9 月 30 日", DAY, DAY, "债务表", "a/debts/",
+    "debts", "owed", ("欠多少？",), "村里欠 137,850 元。", "到9月30日", DAY, DAY, "债务表", "a/debts/",
     heading="村里一共欠", value=Decimal(137_850), unit="元", lines=LINES,
 )  # fmt: skip
 
@@ -33,7 +33,7 @@ def test_an_answer_has_its_figure_rounded_and_exact_and_its_lines_as_bars(tmp_pa
     html = card(tmp_path, DEBT)
     found = Parsed(html)
 
-    assert found.texts("p")[:3] == ["13.8 万元", "137,850 元 到 9 月 30 日", "村里欠 137,850 元。"]
+    assert found.texts("p")[:3] == ["13.8 万元", "137,850 元 到9月30日", "村里欠 137,850 元。"]
     assert found.texts("li") == ["<信用社> 100,000 元", "建筑队 37,850 元"]
     assert found.values("width") == ["100%", "37%"]
     assert "said" not in html and "said" in card(tmp_path, DEBT, lead=False)

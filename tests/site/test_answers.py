@@ -62,7 +62,7 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
         ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,吨,\n", "用水 3 吨。"),
         ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,桶,\n", "集体供水共 2 条。"),
         (UNPAID, "一组,已交,,,,\n", "都交了。"),
-        (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "从表里还说不准。有 1 行没有写「状态」。"),
+        (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "表中信息不全，无法确定。有 1 行没有写「状态」。"),
     ],
 )
 def test_a_sentence_is_said_only_as_far_as_the_cells_prove_it(county, answer: str, rows: str, said: str):
@@ -74,8 +74,8 @@ def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
 
     answer = wells(county, '{over: year, say: "共 {水费:sum}。"}', months)
 
-    assert answer.with_details == "2026 年 2 月、4 至 5 月，共 13 万元。"
-    assert answer.remarks == ("2026年3月 集体供水待更正，没有算在里面。",)
+    assert answer.with_details == "2026年2月、4至5月，共 13 万元。"
+    assert answer.remarks == ("2026年3月 集体供水待更正，未计入。",)
 
 
 @pytest.mark.parametrize(("before", "said"), [("08", "水费比上一期少 2 万元。"), ("07", "")])
@@ -91,7 +91,7 @@ def test_an_answer_says_that_a_later_period_is_held_back(county):
     answer = wells(county, SUM, {"08": "一组,,1,,,\n", "09": "一组,,二,,,\n"})
 
     assert answer.with_details == "2026年8月，共 1 万元。"
-    assert answer.remarks == ("2026年9月 集体供水待更正，这里是在它以前的情况。",)
+    assert answer.remarks == ("2026年9月 集体供水待更正，这是此前的数据。",)
 
 
 def test_a_later_nil_declaration_takes_the_lead(county):
@@ -179,10 +179,10 @@ def test_a_payment_that_was_reversed_is_not_the_largest(county: SmallCounty):
 
     year = {answer.name: answer for answer in year_answers(county.book(), 2026)}
 
-    assert year["year_largest"].with_details == "2026 年 8 至 9 月，最大一笔支出是 9 月 3 日「纸{}」50 元。"
-    assert year["large"].with_details == "2026 年 8 至 9 月，没有 10,000 元以上的支出。"
+    assert year["year_largest"].with_details == "2026年8至9月，最大一笔支出是9月3日「纸{}」50 元。"
+    assert year["large"].with_details == "2026年8至9月，没有 10,000 元以上的支出。"
     assert year["year"].value == 50
-    assert year["year"].remarks[0] == "1 至 7 月没有表，没有算在里面。"
+    assert year["year"].remarks[0] == "1至7月缺表，未计入。"
 
 
 def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: SmallCounty):
@@ -190,8 +190,8 @@ def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: Smal
     books_of(county, {**months, "2026-01": [("纸", "办公费", 130)]})
     book = county.book(date(2026, 2, 20))
 
-    assert year_answers(book, 2026)[0].with_details.endswith("和 2025 年同期比，收入一样，支出多 30 元。")
-    assert year_answers(book, 2025)[0].with_details == "2025 年全年，收入 0 元，支出 1,200 元。"
+    assert year_answers(book, 2026)[0].with_details.endswith("和2025年同期比，收入一样，支出多 30 元。")
+    assert year_answers(book, 2025)[0].with_details == "2025年全年，收入 0 元，支出 1,200 元。"
     assert year_answers(book, 2024) == ()
     assert [one.value for one in village_answers(book) if "去年村里花了多少钱" in one.asked] == [1200]
 
@@ -206,8 +206,8 @@ def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallC
 
     balance, month, *_others = item_answers(county.book(), "finance")
 
-    assert balance.with_details == "到 2026 年 10 月 2 日，账上结余 89,900 元。"
-    assert month.with_details.startswith("2026年10月（记到 2026 年 10 月 2 日），收入 0 元，支出 100 元。")
+    assert balance.with_details == "截至2026年10月2日，账上结余 89,900 元。"
+    assert month.with_details.startswith("2026年10月（截至10月2日），收入 0 元，支出 100 元。")
 
 
 def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites):
@@ -223,9 +223,9 @@ def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites)
         ("debts/2026Q3/", "一共欠别人 137,800 元"),
         ("debts/", "一共欠别人 137,800 元"),
         ("topics/finance/", "账上结余"),
-        ("election/2026-04-18/", "主任甲氏青松"),
+        ("election/2026-04-18/", "4人当选"),
         ("contracts/2026/", "六组山坪塘的承包方是村干部近亲属"),
-        ("contracts/no-2025-06/", "承包方是六组养殖户。承包方是村干部近亲属。一年 3,800 元"),
+        ("contracts/no-2025-06/", "承包方是六组养殖户，一年 3,800 元。承包方是村干部近亲属"),
     ],
 )
 def test_the_answer_is_a_page_s_description_and_stands_before_any_fold(sites, url: str, words: str):

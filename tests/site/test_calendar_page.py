@@ -14,7 +14,7 @@ from tests.support.sample import AS_OF
 def test_a_displayed_record_is_listed_with_the_day_it_comes_down(books):
     view = calendar_view(books["qingshi"])
 
-    assert ("2026年9月 财务收支", "公示至 10 月 27 日") in {
+    assert ("2026年9月 财务收支", "公示至10月27日") in {
         (line.title, line.chip.text) for line in view.on_display if line.chip
     }
 
@@ -38,8 +38,8 @@ def test_only_a_verified_rule_makes_a_day_binding(books):
     village = {line.title: line.note for line in calendar_view(books["qingshi"]).coming}
     community = {line.title: line.note for line in calendar_view(books["hexin"]).coming}
 
-    assert village["2026年10月 财务收支"] == "应在 2026 年 11 月 15 日前公开（《重庆市实施办法》第三十条）"
-    assert community["2026年10月 财务收支"] == "建议在 2026 年 11 月 15 日前公开"
+    assert village["2026年10月 财务收支"] == "应在2026年11月15日前公开（《重庆市实施办法》第三十条）"
+    assert community["2026年10月 财务收支"] == "建议在2026年11月15日前公开"
 
 
 def test_the_calendar_ends_with_the_year_and_never_repeats_a_period(books):
@@ -68,5 +68,5 @@ def test_the_file_is_what_calendars_read(books):
 def test_the_page_says_nothing_that_another_day_makes_untrue(sites):
     text = Parsed(page_at(sites["qingshi"], "calendar/").content).text
 
-    assert "最晚哪一天公开" in text and "应在 2026 年 11 月 15 日前公开" in text
+    assert "最晚哪一天公开" in text and "应在2026年11月15日前公开" in text
     assert not [word for word in ("没有。", "未到期", "正在", "现在", "接下来") if word in text]

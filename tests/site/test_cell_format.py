@@ -28,7 +28,7 @@ def field(kind: str, **more) -> Field:
         (field("number", step=Decimal("0.01")), Decimal("-72"), "-72.00"),
         (field("integer", unit="人"), 1812, "1,812"),
         (field("integer"), 2026, "2026"),
-        (field("date"), date(2026, 9, 3), "2026-09-03"),
+        (field("date"), date(2026, 9, 3), "2026年9月3日"),
         (field("string"), "记-001", "记-001"),
         (field("string"), None, ""),
         (field("number"), None, ""),

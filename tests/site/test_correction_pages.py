@@ -34,13 +34,13 @@ def test_the_page_shows_old_and_new_when_who_why_and_the_balance_in_one_line(cor
     told = words(corrections.content())
 
     assert "公开以后改过 1 次" in told
-    assert "2026 年 10 月 12 日 · 会计 · 改动 · 监委会审核" in told
+    assert "2026年10月12日 · 会计 · 改动 · 监委会审核" in told
     assert "原因：票据录入错误" in told
     assert "支出 380.00 → 308.00" in told
     assert "影响村集体 银行 本期结余 +72.00 元" in told
     assert "结余 620.00" not in told
     assert commit[:7] in told
-    assert "2026 年 10 月 9 日张贴（据村里的登记，网站的公开日志证明不了）" in told
+    assert "2026年10月9日张贴（据登记簿，网站的公开日志证明不了）" in told
 
 
 def test_a_change_without_a_reason_says_so(corrections: Corrections):

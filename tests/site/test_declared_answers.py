@@ -94,7 +94,7 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
         rows = [row for row in rows if row[role["date"]] == max(other[role["date"]] for other in rows)]
     cells = [row[name] for row in rows if row.get(name)]
     if field["type"] == "date":
-        cells = ["{} 年 {} 月 {} 日".format(*map(int, cell.split("-"))) for cell in cells]
+        cells = ["{}年{}月{}日".format(*map(int, cell.split("-"))) for cell in cells]
     values = [Decimal(cell) if field["type"] in ("number", "integer") else cell for cell in cells]
     if not values:
         return None
@@ -184,7 +184,9 @@ def checked_in(book) -> Iterator[tuple[str, str]]:
                     wanted,
                     answer.with_details,
                 )
-                assert answer.span in answer.with_details and path.name[:4] in answer.span
+                assert answer.span in answer.with_details and path.name[:4] in answer.span.replace(
+                    "今年", "2026"
+                )
                 assert [answer.value] == (figure or [None]), answer
                 assert sum(line.value or 0 for line in answer.lines) == lines, answer
                 yield resource.item.name, name
@@ -238,7 +240,7 @@ def test_the_ledger_s_answers_have_the_figures_of_the_files(books):
     assert {name: answer.value for name, answer in year.items()} == expected
     assert [line.value for line in year["large"].lines] == large
     assert [line.value for line in year["year_largest"].lines] == paid[:5]
-    assert year["year"].with_details.startswith(f"2026 年 1 至 9 月，收入 {expected['income']:,} 元")
+    assert year["year"].with_details.startswith(f"2026年1至9月，收入 {expected['income']:,} 元")
     now = {answer.name: answer for answer in item_answers(book, "finance")}
     balances = {(row["主体"], row["账户"]): Decimal(row["结余"]) for row in rows_of(files[-1])}
     assert now["balance"].value == sum(balances.values()) == sum(line.value for line in now["balance"].lines)
@@ -260,13 +262,13 @@ def test_everyday_questions_are_answered_as_a_villager_means_them(books):
 
     for key, words in {
         ("cadre_pay", "post/村党组织书记兼村委会主任"): "每人每月 2,400 元，照这个标准一年是 28,800 元",
-        ("debts", "owed"): "到 2026 年 9 月 30 日，一共欠别人 137,800 元",
+        ("debts", "owed"): "截至2026年9月30日，一共欠别人 137,800 元",
         ("debts", "due"): "别人还欠我们 24,200 元",
         ("welfare_list", "dibao"): "低保有 5 户",
         ("land_compensation", "total"): "征地收到补偿 354,160 元",
         ("distribution", "dividend"): "每份分 50 元",
         ("election", "head"): "甲氏青松当选主任",
-        ("contracts", "contract/2025-06"): "承包方是六组养殖户。承包方是村干部近亲属。一年 3,800 元",
+        ("contracts", "contract/2025-06"): "承包方是六组养殖户，一年 3,800 元。承包方是村干部近亲属",
     }.items():
         assert words in said[key].with_details
     assert len(said) == len(village_answers(books["qingshi"]))

@@ -35,7 +35,7 @@ def test_the_dividend_is_readable_with_its_day_and_source_and_is_no_promise(site
     page = Parsed(page_at(sites["qingshi"], "entitlement/").content)
 
     assert page.values("data-rate") == ["50.00"]
-    for words in ("每份 50 元", "2026 年 10 月 25 日起", "转入成员本人账户", "2025年 收益分配", "不是承诺"):
+    for words in ("每份 50 元", "2026年10月25日起", "转入成员本人账户", "2025年 收益分配", "不是承诺"):
         assert words in page.text
     assert "往年" not in page.text
 
@@ -78,7 +78,7 @@ def test_an_old_table_s_ages_are_listed_and_not_read_from_its_words(county: Smal
 
     assert page.values("data-typed") == ["area"]
     assert "80 至 89 周岁 每月 50 元" in page.text
-    assert "这是 2025年的标准，是往年的" in page.text
+    assert "这是2025年的标准，是往年的" in page.text
 
 
 def test_next_year_s_standard_does_not_replace_this_year_s(county: SmallCounty):
@@ -121,7 +121,7 @@ def test_a_wrong_declaration_is_one_set_up_error(
 def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCounty):
     text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
 
-    assert "只在 2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
+    assert "只在2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
 
 
 def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county: SmallCounty, browser):

@@ -32,7 +32,7 @@ def test_each_entity_of_the_sample_has_a_card_with_what_is_left(books):
         ("村集体", "612,903.18", "328,643.71", "308,078.00"),
         ("组级集体", "11,847.68", "8,811.26", "9,459.80"),
     ]
-    assert (view.heading, view.subtitle) == ("村里的钱", "截至 2026 年 9 月 30 日 · 单位：元")
+    assert (view.heading, view.subtitle) == ("村里的钱", "截至2026年9月30日 · 单位：元")
 
 
 def test_the_home_page_has_the_four_subjects_then_the_days_then_the_books(sites):
@@ -40,7 +40,7 @@ def test_the_home_page_has_the_four_subjects_then_the_days_then_the_books(sites)
     told = (
         "66.9 万元",
         "669,029.07 元",
-        "高龄津贴每月50 元起",
+        "名单公示到10月29日",
         "甲氏青松当选主任",
         "2026年版，共12条",
         "发分红",
@@ -82,11 +82,11 @@ def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(boo
     }
 
     assert told["qingshi"] == [
-        ("10 月 25 日起", "发分红，每份 50 元"),
-        ("10 月 26 日截止", "村口 3 号门面公开招租"),
-        ("10 月 29 日截止", "核对高龄津贴名单"),
-        ("10 月 30 日截止", "核对低保特困救助公示名单"),
-        ("10 月 12 日", "更正了2026年 年度收支计划"),
+        ("10月25日起", "发分红，每份 50 元"),
+        ("10月26日截止", "村口 3 号门面公开招租"),
+        ("10月29日截止", "核对高龄津贴名单"),
+        ("10月30日截止", "核对低保特困救助公示名单"),
+        ("10月12日", "更正了2026年 年度收支计划"),
     ]
     assert told["zhuyuan"][-1] == ("", "2026年第三季度 财务收支报表")
 
@@ -97,7 +97,7 @@ def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     told = {day: home_view(county.book(date(2026, 9, day)), digest="").week for day in range(1, 31)}
     notes = {day: line.note for day, lines in told.items() for line in lines if line.title == "修渠报名"}
 
-    assert [day for day, note in notes.items() if note == "9 月 1 日的通知"] == list(range(1, 6))
+    assert [day for day, note in notes.items() if note == "9月1日的通知"] == list(range(1, 6))
     assert [day for day, note in notes.items() if "截止" in note] == list(range(6, 21))
 
 
@@ -127,8 +127,8 @@ def test_an_overdue_record_is_shown_with_its_day_and_a_link(books):
     lines = home_view(books["zhuyuan"], digest="").open
 
     assert [(line.title, line.note, line.chip.text, line.url) for line in lines] == [
-        ("2026年9月 财务收支", "应在 2026 年 10 月 15 日前公开", "逾期", "zhuyuan/finance/"),
-        ("2026年第三季度 财务收支报表", "应在 2026 年 10 月 15 日前公开", "逾期", "zhuyuan/finance_summary/"),
+        ("2026年9月 财务收支", "应在2026年10月15日前公开", "逾期", "zhuyuan/finance/"),
+        ("2026年第三季度 财务收支报表", "应在2026年10月15日前公开", "逾期", "zhuyuan/finance_summary/"),
     ]
 
 
@@ -137,7 +137,7 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_repo
     county.put("finance/2026-09.csv", SEPTEMBER)
 
     assert home_view(county.book(), digest="").remarks == (
-        "2026 年 1 至 6 月、8 月还没有公开，没有计入这一页的数（结余除外）",
+        "2026年1至6月、8月还没有公开，本页未计入（结余除外）",
     )
 
 
@@ -147,12 +147,12 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_repo
         (
             {"2026-08": AUGUST, "2026-09": SEPTEMBER.replace("12.00,,", "十二,,")},
             ["970.00"],
-            "2026年9月 财务收支待更正，没有计入这一页的数",
+            "2026年9月 财务收支待更正，本页未计入",
         ),
         (
             {"2026-08": AUGUST.replace("30.00", "三十"), "2026-09": SEPTEMBER},
             ["982.00"],
-            "2026年8月 财务收支待更正，没有计入这一页的数（结余除外）",
+            "2026年8月 财务收支待更正，本页未计入（结余除外）",
         ),
         (
             {"2026-09": SEPTEMBER.replace("12.00,,", "十二,,")},
@@ -165,7 +165,7 @@ def test_a_month_that_is_missing_between_others_is_left_out_of_the_year_and_repo
                 "2026-01": SEPTEMBER.replace("12.00,,", "十二,,").replace("2026-09", "2026-01"),
             },
             ["970.00"],
-            "2026年1月 财务收支待更正，没有计入这一页的数",
+            "2026年1月 财务收支待更正，本页未计入",
         ),
     ],
 )
@@ -206,10 +206,7 @@ def test_a_village_that_is_closed_says_since_when(county: SmallCounty):
     path = county.root / "content/yunxi/liuhe/village.yaml"
     path.write_text(path.read_text(encoding="utf-8") + 'valid_to: "2026-06-30"\n', encoding="utf-8")
 
-    assert (
-        "柳河村已于 2026 年 6 月 30 日撤销，本站保留原有公开内容，不再更新"
-        in page_at(county.site(), "").content
-    )
+    assert "柳河村已于2026年6月30日撤销，本站保留原有公开内容，不再更新" in page_at(county.site(), "").content
 
 
 def test_the_most_wanted_items_stand_open_in_order_and_lead_their_category(books):
@@ -228,7 +225,7 @@ def test_the_most_wanted_items_stand_open_in_order_and_lead_their_category(books
 
 
 def test_an_account_that_is_overdue_is_reported_beside_the_money(books):
-    assert "2026年9月还没有公开，没有计入这一页的数" in home_view(books["zhuyuan"], digest="").remarks
+    assert "2026年9月还没有公开，本页未计入" in home_view(books["zhuyuan"], digest="").remarks
 
 
 def test_an_unpublished_item_without_a_deadline_has_neither_door_nor_calendar_line(
@@ -264,7 +261,7 @@ def test_a_village_of_three_items_answers_first_and_has_doors_for_these_alone(co
     view = home_view(county.book(date(2026, 9, 10)), digest="")
 
     assert (view.heading, [card.closing for card in view.cards]) == ("村里的钱", ["970.00"])
-    assert (view.week[0].note, view.week[0].title) == ("9 月 20 日截止", "修渠报名")
+    assert (view.week[0].note, view.week[0].title) == ("9月20日截止", "修渠报名")
     assert [door.title for door in view.doors] == ["通知与登记"]
 
 

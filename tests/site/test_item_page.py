@@ -21,9 +21,9 @@ def test_every_period_stands_there_with_its_state_the_newest_first(books):
         for line in lines
         if line.chip.tone == "late" or "更正" in line.note
     ] == [
-        ("2026年9月 财务收支", "2026 年 10 月 12 日张贴", "公示至 10 月 27 日"),
-        ("2026年5月 财务收支", "2026 年 6 月 15 日张贴 · 更正 1 次", "按时公开"),
-        ("2026年1月 财务收支", "2026 年 2 月 24 日张贴", "迟 9 天公开"),
+        ("2026年9月 财务收支", "2026年10月12日张贴", "公示至10月27日"),
+        ("2026年5月 财务收支", "2026年6月15日张贴 · 更正 1 次", "按时公开"),
+        ("2026年1月 财务收支", "2026年2月24日张贴", "迟 9 天公开"),
     ]
     assert [line.title.split()[0] for line in lines] == [
         *(f"2026年{month}月" for month in range(9, 0, -1)),
@@ -109,7 +109,7 @@ def test_a_category_gives_each_item_s_answer_with_its_span(sites):
     page = page_at(sites["qingshi"], "topics/finance/")
     text = Parsed(page.content).text
 
-    assert "一共欠别人 13.8 万元" in text and "到 2026 年 9 月 30 日" in text
+    assert "一共欠别人 13.8 万元" in text and "截至2026年9月30日" in text
     assert "收到征地补偿 35.4 万元" in text
     assert re.sub("别的表里.*?不能相加", "", text).count("债权债务") == 1
     assert 'qingshi/debts/2026Q3/"' in page.content and 'qingshi/debts/"' in page.content
@@ -122,13 +122,13 @@ def test_a_category_says_that_a_later_table_is_held_back(county: SmallCounty):
 
     text = Parsed(page_at(county.site(), "topics/finance/").content).text
 
-    assert "1,000 元" in text and "2026年9月 财务收支待更正，这里是在它以前的情况" in text
+    assert "1,000 元" in text and "2026年9月 财务收支待更正，这是此前的数据" in text
 
 
 def test_a_category_tells_only_the_total_of_a_list_of_persons(sites):
     text = Parsed(page_at(sites["qingshi"], "topics/welfare/").content).text
 
-    assert "公示至 10 月 30 日" in text and "4,580" not in text and "5 户" not in text and "7,200" in text
+    assert "公示至10月30日" in text and "4,580" not in text and "5 户" not in text and "7,200" in text
 
 
 def test_the_articles_of_the_rule_book_are_linked_by_their_titles_alone(books):

@@ -17,10 +17,10 @@ def test_the_line_of_balances_starts_at_zero_and_names_both_its_ends(books):
     line = balance_line(ledgers(books["qingshi"]), PERIOD_END)
 
     assert (line.first, line.last) == (
-        ("2025 年 9 月 30 日", "62.7 万元"),
-        ("2026 年 9 月 30 日", "66.9 万元"),
+        ("2025年9月30日", "62.7 万元"),
+        ("2026年9月30日", "66.9 万元"),
     )
-    assert line.finding == "比 2025 年 9 月 30 日多 4.2 万元"
+    assert line.finding == "比2025年9月30日多 4.2 万元"
     assert (line.zero, line.line.count("M"), line.dots.count("M")) == (100, 1, 13)
 
 

@@ -30,7 +30,7 @@ def test_cash_that_was_last_seen_two_months_ago_is_named_beside_every_balance(
     site = draw(book)
 
     for url in ("", "finance/2026-09/", "year/"):
-        assert ("2026年7月还有" in words(page_at(site, url).content)) == bool(left_out), url
+        assert ("2026年7月还有" in words(page_at(site, url).content).replace(" ", "")) == bool(left_out), url
     assert newest_books(book)[0].left_out == left_out
 
 

@@ -15,7 +15,7 @@ from generator._internal.site.templating.escaping import figure_rows, no_break, 
     [
         ("收入 12.1 万元，花了 8,589.80 元。", ["12.1 万元", "8,589.80 元"]),
         ("比上期多 2.0 万亿元", ["2.0 万亿元"]),
-        ("2026 年 3 月 5 日至 3 月 20 日张贴", ["2026 年 3 月 5 日", "3 月 20 日"]),
+        ("2026年3月5日至3月20日张贴", ["2026年3月5日", "3月20日"]),
         ("截至2026年3月，第 4 笔，共 41 户（人）", ["2026年3月", "4 笔", "41 户"]),
         ("-1,234.56 元", ["-1,234.56 元"]),
         ("合同 2024-03、记-001、1200", []),
@@ -53,5 +53,5 @@ def test_a_text_is_escaped_though_html_that_reads_the_same_was_wrapped_before():
 
 
 def test_only_the_remark_at_the_end_is_set_aside():
-    assert small_suffix("（甲）本期结余（9 月 30 日）") == "（甲）本期结余<small>（9 月 30 日）</small>"
+    assert small_suffix("（甲）本期结余（9月30日）") == "（甲）本期结余<small>（9月30日）</small>"
     assert small_suffix("＋ 本期收入") == "＋ 本期收入"

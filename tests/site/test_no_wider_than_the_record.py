@@ -85,7 +85,7 @@ def notice(county: SmallCounty, text: str, title: str = "认证") -> None:
 def test_a_deadline_stays_one_if_the_text_bears_it_out_or_is_silent(county: SmallCounty, text: str):
     notice(county, text)
 
-    assert week_lines(county.book(date(2026, 10, 20)))[0].note == "10 月 29 日截止"
+    assert week_lines(county.book(date(2026, 10, 20)))[0].note == "10月29日截止"
 
 
 @pytest.mark.parametrize(

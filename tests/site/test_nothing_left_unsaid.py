@@ -26,7 +26,7 @@ def test_relief_of_an_earlier_quarter_is_in_the_year_s_sum(county: SmallCounty):
 
     said = answers(county, "relief_funds")["summary"]
 
-    assert "2026 年 4 至 9 月，资金收到 500 元，用了 500 元。" in said.with_details
+    assert "2026年4至9月，资金收到 500 元，用了 500 元。" in said.with_details
 
 
 def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCounty):
@@ -39,7 +39,7 @@ def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCoun
 
     said = answers(county, "donations")["summary"]
 
-    assert "其中捐款 100 元。写了折价的，合计 30 元" in said.with_details
+    assert "其中捐款 100 元。已折价的合计 30 元" in said.with_details
     assert "动用捐款 1 笔，共 300 元。" in said.with_details
     assert (said.lines[0].label, said.lines[0].note) == ("修路捐款", "上期结存 500 元，用了 300 元，修路")
 

@@ -57,8 +57,8 @@ def test_a_printed_amount_reads_back_as_itself(value):
 
 
 def test_days_are_written_with_spaces_and_without_leading_zeros():
-    assert day(date(2026, 3, 5)) == "2026 年 3 月 5 日"
-    assert month_day(date(2026, 12, 31)) == "12 月 31 日"
+    assert day(date(2026, 3, 5)) == "2026年3月5日"
+    assert month_day(date(2026, 12, 31)) == "12月31日"
     assert (day(None), month_day(None)) == ("", "")
 
 

@@ -70,7 +70,7 @@ def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
     }
     assert book.thing_url(things["道路硬化工程"].id).endswith("/no-01/")
     assert {book.thing_url(one.id) for one in things.values()} <= {page.url for page in county.site().pages}
-    assert lead.with_details.startswith("2026年的表里，工程共 2 项")
+    assert lead.with_details.startswith("据2026年记录，工程共 2 项")
 
 
 def test_a_stalled_project_that_the_next_table_lacks_stays_on_the_home_page_and_in_the_year(
@@ -118,7 +118,7 @@ def test_a_post_s_sum_names_only_the_months_in_which_it_stands(county: SmallCoun
 
     said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
-    assert "4 至 9 月，这个岗位共领 12,000 元" in said["post/村委会主任"]
+    assert "4至9月，这个岗位共领 12,000 元" in said["post/村委会主任"]
 
 
 def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):

@@ -18,7 +18,7 @@ from tests.support.pages.drawing import LEDGER, SmallCounty, draw, page_at
 TODAY = date(2026, 7, 20)
 ACCOUNTS = (("村集体", "银行"), ("村集体", "现金"), ("村委会", "银行"))
 LOAN = "Z1,村集体,借款,信用社,修路贷款,80000,0,0,80000,,"
-SAYS_A_PART = re.compile("没有算在里面|只算其中一张|这一期的表里没有|可能不全")
+SAYS_A_PART = re.compile("未计入|只算其中一张|这一期的表里没有|可能不全")
 
 
 class Month(NamedTuple):
@@ -115,7 +115,7 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
         if is_partial or len(months) < last:
             assert SAYS_A_PART.search(said[name].in_short)
         assert all(squeezed(remark) in year for remark in said["spending"].omissions)
-    assert ("说不准" in said["large"].with_details) == is_partial
+    assert ("无法确定" in said["large"].with_details) == is_partial
     most = max(spent.values())
     dearest = "、".join(f"{number}月" for number in spent if spent[number] == most)
     for text in (item, year) if len(months) > 1 else ():
@@ -142,7 +142,7 @@ def test_pay_and_debts_are_plain_sums_and_say_what_they_lack(county: SmallCounty
     now, lacks = sum(books[one] for one in kept[3]), {n: len(kept[n]) < len(books) for n in kept}
 
     assert said["pay"].value == said["owed"].value == now
-    assert f"1 至 9 月，共发 {paid:,} 元" in said["pay"].with_details
+    assert f"1至9月，共发 {paid:,} 元" in said["pay"].with_details
     assert bool(said["pay"].omissions) == any(lacks.values())
     assert bool(SAYS_A_PART.search(said["owed"].in_short)) == lacks[3]
     assert ("上一期" in said["owed"].with_details) == (not lacks[2] and not lacks[3])
@@ -155,7 +155,7 @@ def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(coun
     put(county, "debts/2026Q3", "W1,村委会,应付款,文印店,打印费,2000,0,500,1500,,")
     said, site = answers(county, "debts"), county.site()
 
-    assert "说不准" in said["loans"].with_details and "上一期" not in said["owed"].with_details
+    assert "无法确定" in said["loans"].with_details and "上一期" not in said["owed"].with_details
     assert all("村集体借款 80,000 元" in answer.in_short for answer in said.values())
     for url in ("", "debts/", "debts/2026Q3/", "year/", "topics/finance/"):
         assert "2026年第一季度的表里还有村集体借款80,000元" in text_of(site, url)
@@ -202,4 +202,4 @@ def test_a_vacant_post_does_not_set_the_highest_pay(county: SmallCounty):
         "B2,村委会,副主任,0,5000,月,3,0,,空缺",
     )
 
-    assert "最高的一项标准是每人每月 3,000 元" in answers(county, "cadre_pay")["pay"].with_details
+    assert "其中按月领的，单项最高每月 3,000 元" in answers(county, "cadre_pay")["pay"].with_details

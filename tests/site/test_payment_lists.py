@@ -43,14 +43,14 @@ def test_an_expired_list_keeps_its_total_and_invites_no_objection(county: SmallC
     for url in (URL, "subsidy/", "topics/welfare/"):
         text = text_at(site, url)
         assert ("450" in text, "最晚10月29日" in text, NAMES[0] in text) == (True, False, False)
-    assert fact_of(county.book(OVER)) == "高龄津贴名单合计450元|2026年第三季度"
+    assert fact_of(county.book(OVER)) == "高龄津贴每月50元|2026年第三季度"
 
 
 def test_no_rate_is_claimed_for_a_list_in_which_a_row_states_none(county: SmallCounty):
     post(county, LIST + "004,二组,田某甲,,,,20.00,\n")
 
     assert "元/月" not in text_at(county.site(), URL)
-    assert fact_of(county.book()).startswith("高龄津贴名单合计470元")
+    assert fact_of(county.book()).startswith("高龄津贴共470元")
 
 
 def test_a_missing_or_held_back_list_gives_the_home_page_no_figure(county: SmallCounty):

@@ -9,6 +9,7 @@ from itertools import pairwise
 import pytest
 
 from generator._internal.git.queries import LastCommit, LastCommits
+from generator._internal.site.parts.number_text import day
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -55,8 +56,8 @@ def test_a_month_that_is_not_over_tells_its_balance_as_of_the_last_entry(county:
     during = page_at(county.site(date(2026, 9, 20)), "finance/2026-09/").content
     after = page_at(county.site(date(2026, 10, 1)), "finance/2026-09/").content
 
-    assert "＝ 2026 年 9 月 6 日账上有" in Parsed(during).texts("th")
-    assert "＝ 2026 年 9 月 30 日账上有" in Parsed(after).texts("th")
+    assert "＝ 9月6日账上有" in Parsed(during).texts("th")
+    assert "＝ 9月30日账上有" in Parsed(after).texts("th")
 
 
 def test_internal_transfers_have_their_own_line(county: SmallCounty):
@@ -77,15 +78,15 @@ def test_every_row_is_on_the_page(books, sites):
             first = resource.item.schema.fields[0].name
             assert f"共 {len(resource.table)} 条，全部列出" in found.texts("caption")
             shown = [cell for row in found.rows() for cell in row]
-            assert [text for text in resource.table.texts[first] if text not in shown] == []
+            cells = zip(resource.table.column(first), resource.table.texts[first], strict=True)
+            assert {day(cell) if isinstance(cell, date) else text for cell, text in cells} <= set(shown)
 
 
 def test_a_correction_stands_in_the_open_with_its_reason(sites):
     found = page(sites, "qingshi", "finance/2026-05/")
 
-    assert (
-        "更正（2026 年 6 月 18 日）5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误"
-        in "".join(found.text.split("\n"))
+    assert "更正（2026年6月18日）5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in "".join(
+        found.text.split("\n")
     )
 
 
@@ -93,7 +94,7 @@ def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):
     found = page(sites, "qingshi", "finance/2026-09/")
 
     assert (
-        "报账员编制村务监督委员会 2026 年 10 月 9 日审核2026 年 10 月 12 日至 2026 年 10 月 27 日张贴"
+        "报账员编制村务监督委员会 2026年10月9日审核2026年10月12日至2026年10月27日张贴"
         "（村委会公开栏和六个组公示点）"
     ) in found.texts("p")
 
@@ -124,7 +125,7 @@ def test_the_version_is_the_last_commit_of_the_file_or_shown_as_none(county: Sma
         county.site(versions=LastCommits("f", by_path, frozenset([path]))), "finance/2026-09/"
     ).content
 
-    assert "版本 <code>0a1b2c3</code>（2026 年 10 月 9 日）" in committed
+    assert "版本 <code>0a1b2c3</code>（2026年10月9日）" in committed
     assert "版本 <code>尚未入库</code>" in changed
 
 
@@ -138,7 +139,7 @@ def test_a_held_back_table_says_which_version_since_when_and_what_is_wrong_and_n
 
     assert found.texts("h1") == ["2026年9月 财务收支"]
     assert found.texts("b") == ["本表有 1 处待更正，更正前不公布这张表"]
-    assert "扣下的版本：0a1b2c3，自 2026 年 10 月 9 日起" in found.text
+    assert "扣下的版本：0a1b2c3，自2026年10月9日起" in found.text
     assert found.texts("li")[0].startswith("第 3 行 「结余」：")
     assert found.texts("table") == [] and found.texts("svg") == []
     assert "969.49" in found.texts("li")[0]

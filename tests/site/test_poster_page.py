@@ -93,7 +93,7 @@ def test_names_are_printed_during_the_display_and_totals_only_after_it(county: S
     after = html_of(sheet(county, "2026Q3--elderly", date(2026, 10, 30)))
 
     assert "田某甲" in during.text
-    assert "本名单公示到 2026 年 10 月 29 日，到期揭下收回，不得拍照转发。" in during.text
+    assert "本名单公示到2026年10月29日，到期揭下收回，不得拍照转发。" in during.text
     assert "金额合计 250.00 元" in during.text
     assert "田某" not in after.text
     assert after.texts("caption") == []
@@ -166,8 +166,8 @@ def test_a_correction_is_displayed_by_its_own_line_of_the_register(books):
     resource = next(r for r in book.items["finance"] if r.stem == "2026-05")
     filled = {line.label: line.filled for line in poster_view(book, resource).signatures}
 
-    assert filled["张贴起"] == "2026 年 6 月 18 日"
-    assert filled["张贴止"] == "2026 年 7 月 3 日"
+    assert filled["张贴起"] == "2026年6月18日"
+    assert filled["张贴止"] == "2026年7月3日"
 
 
 def test_texts_of_clerks_are_escaped(county: SmallCounty):

@@ -116,7 +116,7 @@ def test_an_uncommitted_publication_is_reported_with_what_the_log_proves(public:
     public.publish("2026-10-11")
 
     assert public.told() == ["changed 2026-10-11", "changed 2026-10-10"]
-    assert "在记录历史里找不到。公开日志证明：2026 年 10 月 10 日公开，校验值" in public.list()
+    assert "在记录历史里找不到。公开日志证明：2026年10月10日公开，校验值" in public.list()
 
 
 def test_a_correction_keeps_its_day_and_hash_when_history_is_rewritten(public: Public):
@@ -127,7 +127,7 @@ def test_a_correction_keeps_its_day_and_hash_when_history_is_rewritten(public: P
 
     (found,) = public.entries()
     assert found.before is not None
-    assert f"2026 年 10 月 9 日公开，校验值 {found.before.digest[:8]}" in public.list()
+    assert f"2026年10月9日公开，校验值 {found.before.digest[:8]}" in public.list()
 
 
 def test_a_commit_that_was_never_published_is_no_correction(public: Public):

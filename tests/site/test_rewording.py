@@ -12,7 +12,7 @@ from tests.support.pages.drawing import SmallCounty, draw
 from tests.support.pages.stated import DEBTS, entries, meeting, notice
 
 WORDINGS = (
-    *("银行代扣 9 月路灯电费", "洪水退后抢修三组机耕道", "报销机手垫付的收割机割台维修费"),
+    *("银行代扣9月路灯电费", "洪水退后抢修三组机耕道", "报销机手垫付的收割机割台维修费"),
     *("转付工程进度款", "租金计入集体收益并于年终参与分红", "暂不催收", "年底前交清"),
     *("暂不向各户收钱", "有 3 名代表不同意", "包工包料不管饭", "收信用社贷款", "退回押金", "转定期存款"),
     *(

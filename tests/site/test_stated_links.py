@@ -31,7 +31,7 @@ def test_a_project_gathers_the_rows_and_decisions_that_link_to_it(county: SmallC
 
     assert [event.note for event in view.events] == ["修路：同意，金额 900 元", "500 元"]
     assert "其中 300 元不经村账。" in view.answer.details and not view.uncited
-    assert 'no-1/">项目 1</a>' in ledger and 'meeting/2026-01-01/">2026 年 1 月 1 日「议事」</a>' in ledger
+    assert 'no-1/">项目 1</a>' in ledger and 'meeting/2026-01-01/">2026年1月1日「议事」</a>' in ledger
     assert "2020-01-01--none" in ledger
     assert "修路（同意，900元）" in text_of(site, "meeting/2026-01-01/")
 
@@ -39,9 +39,9 @@ def test_a_project_gathers_the_rows_and_decisions_that_link_to_it(county: SmallC
 @pytest.mark.parametrize(
     ("ayes", "is_revoked", "term"),
     [
-        (38, False, "会议决定缓到 2026 年 12"),
-        (10, False, "约定日是 2026 年 3"),
-        (38, True, "约定日是 2026 年 3"),
+        (38, False, "会议决定缓到2026年12"),
+        (10, False, "约定日是2026年3"),
+        (38, True, "约定日是2026年3"),
     ],
 )
 def test_a_debt_has_the_day_to_which_a_standing_decision_deferred_it(county, ayes, is_revoked, term):
@@ -52,17 +52,17 @@ def test_a_debt_has_the_day_to_which_a_standing_decision_deferred_it(county, aye
     if is_revoked:
         meeting(county, "2026-08-01", "决定: [{事项: 旧欠, 结果: 撤销, 关联: 往来 Z01}]")
 
-    assert answers(county, "debts")["due"].lines[0].label == f"砖厂（{term} 月 31 日）"
+    assert answers(county, "debts")["due"].lines[0].label == f"砖厂（{term}月31日）"
 
 
 @pytest.mark.parametrize(
     ("more", "expected"),
     [
-        ("", [("10 月 25 日", "体检")]),
-        ("变更: notice/2026-09-01", [("9 月 5 日的通知", "改期"), ("10 月 25 日", "体检（已有变更）")]),
-        ("变更: notice/2026-09-01\n举行日: 2026-10-28", [("10 月 28 日", "改期")]),
-        ("变更: notice/2026-09-01\n举行日: 2026-12-28", [("9 月 5 日的通知", "改期")]),
-        ("变更: notice/2020-01-01", [("10 月 25 日", "体检")]),
+        ("", [("10月25日", "体检")]),
+        ("变更: notice/2026-09-01", [("9月5日的通知", "改期"), ("10月25日", "体检（已有变更）")]),
+        ("变更: notice/2026-09-01\n举行日: 2026-10-28", [("10月28日", "改期")]),
+        ("变更: notice/2026-09-01\n举行日: 2026-12-28", [("9月5日的通知", "改期")]),
+        ("变更: notice/2020-01-01", [("10月25日", "体检")]),
     ],
 )
 def test_only_the_field_changes_an_announced_day(county: SmallCounty, more: str, expected):
@@ -76,7 +76,7 @@ def test_a_new_notice_is_listed_by_its_title_and_a_held_one_without(county: Smal
     notice(county, "2026-10-12", "停水", text="10月22日停水。")
     notice(county, "2026-10-13", "停电", "截止日: 不详")
 
-    assert days(county) == [("10 月 13 日的通知", "待更正，内容请问村里"), ("10 月 12 日的通知", "停水")]
+    assert days(county) == [("10月13日的通知", "待更正，内容暂不显示"), ("10月12日的通知", "停水")]
 
 
 @pytest.mark.parametrize("ayes", [38, 10])

@@ -16,18 +16,18 @@ LATE = LINE.format("公开", "2026-10-18", "2026-11-02")
 SHORT = LINE.format("公开", "2026-10-12", "2026-10-15")
 NIL = LINE.format("本期无", "2026-10-12", "2026-10-27")
 UNSIGNED = "已在网上公开，没有张贴登记"
-DUE = "应在 2026 年 10 月 15 日前公开"
+DUE = "应在2026年10月15日前公开"
 
 
 @pytest.mark.parametrize(
     ("content", "register", "today", "text", "tone", "note"),
     [
-        (MONTH, IN_TIME, "2026-10-20", "公示至 10 月 27 日", "ok", "2026 年 10 月 12 日张贴"),
-        (MONTH, IN_TIME, "2026-11-01", "按时公开", "ok", "2026 年 10 月 12 日张贴"),
-        (MONTH, LATE, "2026-11-09", "迟 3 天公开", "late", "2026 年 10 月 18 日张贴"),
-        (MONTH, SHORT, "2026-11-09", "公示不足 15 天", "late", "2026 年 10 月 12 日张贴"),
+        (MONTH, IN_TIME, "2026-10-20", "公示至10月27日", "ok", "2026年10月12日张贴"),
+        (MONTH, IN_TIME, "2026-11-01", "按时公开", "ok", "2026年10月12日张贴"),
+        (MONTH, LATE, "2026-11-09", "迟 3 天公开", "late", "2026年10月18日张贴"),
+        (MONTH, SHORT, "2026-11-09", "公示不足 15 天", "late", "2026年10月12日张贴"),
         (MONTH, "", "2026-11-09", "未登记张贴", "due", UNSIGNED),
-        ("", NIL, "2026-11-09", "本期无", "nil", "村里登记：本期没有这一项"),
+        ("", NIL, "2026-11-09", "本期无", "nil", "本期无公开事项"),
         ("", "", "2026-10-15", "还没公开", "due", DUE),
         ("", "", "2026-10-16", "逾期", "late", DUE),
         (MONTH.replace("1000", "一千"), "", "2026-11-09", "待更正", "held", DUE),
@@ -57,4 +57,4 @@ def test_a_community_without_a_binding_date_is_never_overdue(county: SmallCounty
     lines = item_view(village_data, village_data.latest_item("finance")).lines
 
     assert {line.chip.text for line in lines} == {"还没公开"}
-    assert lines[1].note == "建议在 2026 年 11 月 15 日前公开"
+    assert lines[1].note == "建议在2026年11月15日前公开"

@@ -41,4 +41,4 @@ def test_the_lead_on_one_list_names_the_other_lists_of_its_period(county: SmallC
         "编号,组,户主,数量,单位,标准,金额,备注\n001,一组,何甲生,3,亩,50,150,\n",
     )
 
-    assert "这一期另有高龄津贴，没有算在里面。" in item_lead(county.book(), "subsidy").omissions
+    assert "这一期另有高龄津贴，未计入。" in item_lead(county.book(), "subsidy").omissions

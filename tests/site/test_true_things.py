@@ -30,7 +30,7 @@ def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):
     said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
 
     assert "原有 135 分，又得 65 分，扣分和兑换 70 分，结余 130 分" in said["points", "summary"].with_details
-    assert "决议：2026 年 3 月 28 日「硬化三组道路」" in said["finance", "large"].lines[0].note
+    assert "决议：2026年3月28日「硬化三组道路」" in said["finance", "large"].lines[0].note
 
 
 def test_a_year_leaves_out_what_was_finished_before_it(sites):
@@ -79,7 +79,9 @@ def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(cou
     put(county, "cadre_pay/2026Q3", clerk(1, "村委会"))
     rates, arrears = answers(county, "land_compensation"), answers(county, "contracts")["arrears"]
 
-    assert "从表里还说不准。「茶园」没有写「欠收」。" in arrears.with_details and arrears.value is None
+    assert (
+        "表中信息不全，无法确定。「茶园」没有写「欠收」。" in arrears.with_details and arrears.value is None
+    )
     assert "「本年应收」没有写，「已收」没有写。" in answers(county, "contracts")["contract/5"].with_details
     assert (rates["rate/青苗费"].value, rates["rate/土地补偿费"].value) == (40_000, None)
     assert "这一期的表里没有村集体的" in answers(county, "cadre_pay")["post/文书"].in_short
@@ -134,7 +136,7 @@ def test_a_lease_s_answer_says_when_it_begins(county: SmallCounty):
         "1,村集体,仓库,戊物流,无,,2026-09-20,2027-01-01,2031-12-31,,,,9000,,0,0,0,,,,",
     )
 
-    assert "从 2027 年 1 月 1 日起。到期日是 2031" in answers(county, "contracts")["contract/1"].with_details
+    assert "从2027年1月1日起。到期日是2031" in answers(county, "contracts")["contract/1"].with_details
 
 
 def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: SmallCounty):
@@ -147,10 +149,10 @@ def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: Sma
 
     found = answers(county, "contracts")
 
-    assert "约定日是 2027 年 3 月 31 日。" in found["contract/冷库"].with_details
+    assert "约定日是2027年3月31日。" in found["contract/冷库"].with_details
     assert [line.label for line in found["arrears"].lines] == [
-        "冷库（约定日是 2027 年 3 月 31 日）",
-        "果园（约定日是 2026 年 6 月 30 日）",
+        "冷库（约定日是2027年3月31日）",
+        "果园（约定日是2026年6月30日）",
     ]
     assert "还欠去年的8元" in found["contract/门面"].in_short
 
@@ -204,7 +206,7 @@ def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county:
     said = answers(county, "contracts")["all"]
 
     assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in said.with_details
-    assert said.value == 1400 and "没有算在里面" not in said.in_short
+    assert said.value == 1400 and "未计入" not in said.in_short
 
 
 def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme(books):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import json
+import re
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -56,6 +57,7 @@ def elements(page: Page, kind: str) -> list[str]:
 
 def bare(text: str) -> str:
     """Return ``text`` without what only the eye needs."""
+    text = re.sub(r"(\d{4})-0?((?<=0)\d|\d\d)-0?((?<=0)\d|\d\d)", r"\1年\2月\3日", text)
     return "".join(text.split()).replace(",", "")
 
 

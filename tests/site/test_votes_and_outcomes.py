@@ -31,8 +31,8 @@ def meeting(county: SmallCounty, resolution: str, *ayes: int) -> str:
 
 def test_a_meeting_gives_each_vote_with_its_day_and_the_resolution(county: SmallCounty):
     said = meeting(county, "同意涨价", 30, 25)
-    assert "决议：同意涨价。2026 年 9 月 1 日，村民小组会议实到 40 人，同意 30 人" in said
-    assert "2026 年 9 月 2 日，村民小组会议实到 40 人，同意 25 人" in said
+    assert "决议：同意涨价。2026年9月1日，村民小组会议实到 40 人，同意 30 人" in said
+    assert "2026年9月2日，村民小组会议实到 40 人，同意 25 人" in said
 
     said = meeting(county, "经过讨论，" * 30 + "未通过", 15)
     assert "决议：请看原文" in said and "同意的没有过半" in said
@@ -74,7 +74,7 @@ def test_a_second_round_s_turnout_and_a_rejected_bid_are_told(county: SmallCount
         tender.read_text("utf-8").replace('项目号: "2026-02"\n', "").replace('合同价: "126000.00"\n', ""),
     )
 
-    assert "2026 年 5 月 9 日，另行选举参加投票 655 人" in answers(county, "election")["turnout"].with_details
+    assert "2026年5月9日，另行选举参加投票 655 人" in answers(county, "election")["turnout"].with_details
     assert answers(county, "tenders")["summary"].lines[-1].label == "河口建材施工部（未中选，不合格）"
 
 
@@ -133,7 +133,7 @@ def test_last_year_s_postponed_dividend_can_still_be_calculated(county: SmallCou
     for year in (2025, 2026):
         county.put(f"distribution/{year}.yaml", PLAN.replace(paid, '发放起: "2026-10-15"'))
     notice = (
-        '标题: 2025 年分红推迟发放\n日期: "2026-10-10"\n发布: 村委会\n正文: 推迟。\n变更: distribution/2025\n'
+        '标题: 2025年分红推迟发放\n日期: "2026-10-10"\n发布: 村委会\n正文: 推迟。\n变更: distribution/2025\n'
     )
     county.put("notice/2026-10-10.yaml", notice)
     book = county.book()

@@ -25,7 +25,7 @@ from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import packed
 from tests.support.sample import ROOT
 
-NOT_YET = "现在还没有到"
+NOT_YET = "尚未开始"
 project = "{},村集体,{},600,,,,某队,600,,100,,,,施工中,\n".format
 
 
@@ -123,15 +123,15 @@ def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
         lease("3", "门面", "2020-01-01,2026-03-31", state=""),
         lease("4", "鱼塘", "2026-01-01,2028-12-31"),
     )
-    labels = ["仓库（2027 年 1 月 1 日才开始）", "果园（已终止）", "门面（到期日已过）", "鱼塘"]
+    labels = ["仓库（2027年1月1日才开始）", "果园（已终止）", "门面（到期日已过）", "鱼塘"]
 
     said = answers(county, "contracts")
     notes = {one.title: one.note for one in item_things(county.book(), "contracts")}
 
     assert [line.label for line in said["all"].lines] == labels
-    assert said["contract/1"].heading == "年租金（2027 年 1 月 1 日才开始）"
+    assert said["contract/1"].heading == "年租金（2027年1月1日才开始）"
     assert next(name for name in said if "/" in name) == "contract/4"
-    assert notes["仓库"].startswith("2027 年 1 月 1 日才开始") and "到期日已过" in notes["门面"]
+    assert notes["仓库"].startswith("2027年1月1日才开始") and "到期日已过" in notes["门面"]
 
 
 def test_a_lease_holds_from_its_first_day_and_its_pages_await_that_day(county: SmallCounty):
@@ -159,7 +159,7 @@ def test_a_notice_s_own_date_is_no_day_to_remember(county: SmallCounty):
 
     home = county.site(date(2026, 10, 15)).pages[0].content
 
-    assert re.findall('data-when="(.*?)"', home) == ["10 月 20 日截止", "10 月 12 日的通知"]
+    assert re.findall('data-when="(.*?)"', home) == ["10月20日截止", "10月12日的通知"]
 
 
 @pytest.mark.parametrize(

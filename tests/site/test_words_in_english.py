@@ -27,11 +27,11 @@ def english() -> Iterator[None]:
     ("value", "said"),
     [
         ("9999.50", "¥9,999.50"),
-        ("12000", "¥12,000"),
-        ("12345.60", "¥12,000"),
-        ("123456", "¥123,000"),
-        ("123456789", "¥120,000,000"),
-        ("-12345", "¥-12,000"),
+        ("12000", "about ¥12,000"),
+        ("12345.60", "about ¥12,000"),
+        ("123456", "about ¥123,000"),
+        ("123456789", "about ¥120,000,000"),
+        ("-12345", "about ¥-12,000"),
     ],
 )
 def test_ten_thousands_are_written_out_as_they_were_rounded(value: str, said: str):
@@ -39,7 +39,7 @@ def test_ten_thousands_are_written_out_as_they_were_rounded(value: str, said: st
 
 
 def test_a_figure_stands_beside_its_unit():
-    assert in_unit("12,345.60", "元") == "¥12,345.60"
+    assert in_unit("12,345.60", "元") == "about ¥12,345.60"
     assert in_unit("3.50", "亩") == "3.50 mu"
 
 

@@ -147,13 +147,13 @@ def test_a_county_with_templates_of_its_own_gets_the_same_bills(books, sites, tm
 def test_a_year_says_which_months_it_has_and_which_it_lacks(sites):
     text = text_of(sites["shiqiao"], "year/")
 
-    assert "2026年1月、3至9月，这一年还没有过完" in text
-    assert "2月没有表，没有算在里面。" in text
+    assert "2026年1月、3至9月，未满一年" in text
+    assert "2月缺表，未计入。" in text
     assert "上年底账上有" not in text, "without February the sums do not lead to the balance"
     assert "上年底账上有640,167.81元＋收的比花的多28,861.26元＝9月30日账上有669,029.07元" in text_of(
         sites["qingshi"], "year/"
     )
-    assert "2025年没有可以对照的同期的账，不能比。" in text
+    assert "2025年同期没有完整的账，不能比。" in text
 
 
 def test_a_month_s_bill_has_bars_the_equation_the_rows_and_then_the_largest_payments(sites):
@@ -197,7 +197,7 @@ def test_one_month_of_nothing_makes_a_bill_without_charts_or_payments(county: Sm
     text = text_of(site, "year/")
 
     assert "收入0.00元支出0.00元" in text and "9月30日账上有10,000元" in text
-    assert "每收" not in text and "欠不欠钱看不出来" in text
+    assert "每收" not in text and "债权债务表还没有公开" in text
     assert [page.url for page in site.pages if "/year/" in page.url] == ["liuhe/year/", "liuhe/year/2026/"]
 
 
@@ -249,7 +249,7 @@ def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(co
         f"工程建设{total([row for row in rows if row['类别'] == '工程建设'], '支出') / 10_000:.1f}万元"
         in text
     )
-    assert "1至3月没有表" in text and "没有逐笔的账" in text
+    assert "1至3月缺表" in text and "没有逐笔的账" in text
     assert not [page for page in site.pages if "/payments/" in page.url]
 
 

@@ -162,6 +162,8 @@ def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) 
             is_term = path.stem == TERMS or entry.context == TERM_CONTEXT
             if not is_term:
                 messages[message] = forms[0]
+                if path.parent.name == "locale":  # a county's translation outlasts a change of blanks
+                    messages.setdefault(message.replace(" ", ""), forms[0])
                 if len(forms) > 1:
                     plurals[message] = forms
             if is_term or path.parent.name == "locale":
@@ -185,7 +187,7 @@ def placeholder_problem(message: str, translation: str) -> str:
         return ""
     if present is None:
         return _("大括号不成对")
-    extra = EXTRA_FACTS.get(message, frozenset())
+    extra = EXTRA_FACTS.get(message) or EXTRA_FACTS.get(message.replace(" ", ""), frozenset())
     unknown = present - wanted - extra
     missing = set() if present & extra else wanted - present
     if unknown or missing:

@@ -14,9 +14,8 @@ EXTRA_FACTS: Mapping[str, frozenset[str]] = {
     "{number} 亿元": frozenset({"full"}),
     "{number} 万亿{unit}": frozenset({"full"}),
     "{number} 万亿元": frozenset({"full"}),
-    "{year} 年 {month} 月 {day} 日": frozenset({"month_name"}),
-    "{month} 月 {day} 日": frozenset({"month_name"}),
-    "{month} 月": frozenset({"month_name"}),
+    "{month}月{day}日": frozenset({"month_name"}),
+    "{month}月": frozenset({"month_name"}),
     "{year}年{month}月{day}日": frozenset({"month_name"}),
     "{year}年{month}月": frozenset({"month_name"}),
     "{year}年第{quarter}季度": frozenset({"number"}),
@@ -42,7 +41,7 @@ class Language:
 
     def say(self, message: str) -> str:
         """Return ``message`` in this language, or unchanged if it has no translation."""
-        return self.messages.get(message, message)
+        return self.messages.get(message) or self.messages.get(message.replace(" ", ""), message)
 
     def counted(self, message: str, number: int) -> str:
         """Return ``message`` in the form for ``number`` things."""

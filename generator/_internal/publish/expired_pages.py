@@ -161,11 +161,11 @@ def _expiry_notice(closed: ExpiredList, reasons: tuple[str, ...]) -> str:
 def _reasons(closed: ExpiredList) -> tuple[str, ...]:
     """Return sentences that give the list's totals, if known, and why the names are gone."""
     if closed.is_early:
-        expiry = _("这一页原定公示到 {end}；按现在读到的登记簿，它已经不在公示期，名单不再显示。").format(
+        expiry = _("这一页原定公示到{end}；按现在读到的登记簿，它已经不在公示期，名单不再显示。").format(
             end=in_words(closed.end)
         )
     elif closed.resource is None or closed.start is None:
-        expiry = _("公示期已满（到 {end} 为止），名单不再显示。").format(end=in_words(closed.end))
+        expiry = _("公示期已满（到{end}为止），名单不再显示。").format(end=in_words(closed.end))
     else:
         expiry = over_sentence(closed.start, closed.end)
     if closed.resource is None:

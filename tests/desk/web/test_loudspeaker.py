@@ -16,7 +16,7 @@ from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, hand_in, ledger,
 @pytest.mark.parametrize(
     ("written", "said"),
     [
-        ("2026 年 9 月，12,000 元", "二零二六年9月，一万两千元"),
+        ("2026年9月，12,000 元", "二零二六年9月，一万两千元"),
         ("100,010 元、-20,000 元、0 元", "十万零一十元、负两万元、零元"),
         ("66.9 万元，55.05 元，2 元，41 份", "六十六万九千元，五十五点零五元，两元，41份"),
     ],
@@ -39,5 +39,5 @@ def test_the_loudspeaker_and_the_picture_get_the_month_without_the_payee_s_name(
     assert 180 <= len(text) <= 240
     assert all(words in text for words in ("青石村", "支出一千二百元", "约六十一万四千七百零三元"))
     assert (points["figure"], points["lines"][0]["figure"]) == ("61.5 万元", "1,200 元")
-    assert "这一期没有村委会、组级集体的账，没有算在里面" in points["remarks"][0]
+    assert "这一期没有村委会、组级集体的账，未计入" in points["remarks"][0]
     assert "王建国" not in text + json.dumps(points, ensure_ascii=False)

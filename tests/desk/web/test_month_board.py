@@ -70,7 +70,7 @@ def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path:
 
     page = Desk(county, tmp_path / "home").person("clerk", ZHUYUAN).get("/")
 
-    assert "竹园村 2026年9月 财务收支：还没交 建议在 10 月 15 日前公开" in page.text
+    assert "竹园村 2026年9月 财务收支：还没交 建议在10月15日前公开" in page.text
     assert "逾期" not in page.text
 
 

@@ -93,7 +93,7 @@ def settled(html: str) -> str:
     html = re.sub(r"尚未入库|\b[0-9a-f]{7,12}\b(?=</code>)", "COMMIT", html)
     html = re.sub(r"\b[0-9a-f]{64}\b", "DIGEST", html)
     html = re.sub(r"报账员编制<br>.*?审核<br>", "REVIEWED", html)
-    return re.sub(r"（?2026 年 11 月 22 日）?", "", html)
+    return re.sub(r"（?2026年11月22日）?", "", html)
 
 
 def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(clerk: Clerk):
@@ -364,7 +364,7 @@ def test_a_reviewer_reads_every_row_and_the_sums_before_signing(clerk: Clerk):
 
     page = clerk.get(waiting(clerk)).text
 
-    assert "本期收入 1 笔 3,000.00 － 本期支出 1 笔 1,200.00 ＝ 本期结余（10 月 9 日） 614,703.18" in page
+    assert "本期收入 1 笔 3,000.00 － 本期支出 1 笔 1,200.00 ＝ 本期结余（10月9日） 614,703.18" in page
     assert "收鱼塘承包费" in clerk.get(f"{waiting(clerk)}/rows").text
 
 

@@ -35,9 +35,7 @@ def events_answer(
             told.append(
                 _("{day}记的是{heading} {figure}").format(day=when, heading=lead.heading, figure=figure)
             )
-    span = (_("{year} 年") if first == end.year else _("{first} 至 {year} 年")).format(
-        first=first, year=end.year
-    )
+    span = (_("{year}年") if first == end.year else _("{first}至{year}年")).format(first=first, year=end.year)
     sentence = _("{span}有 {count} 次记录，看不出有没有重复记的钱，所以不相加。").format(
         span=span, count=len(events)
     )

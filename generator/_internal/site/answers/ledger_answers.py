@@ -51,7 +51,7 @@ def _period_wording(village_data: VillageData, resources: Sequence[Resource]) ->
     period = resource.period
     span, last = period.title, _last_day(village_data, resources)
     if last != period.end:
-        wording = _("{period}（记到 {day}）") if last else _("{period}（还没有过完）")
+        wording = _("{period}（截至{day}）") if last else _("{period}（未满一期）")
         span = wording.format(period=span, day=month_day(last))
     remarks = tuple(remarks_on(village_data, resources))
     source, url = village_data.once(source_of, resource), village_data.item_url(resource.item.name)
@@ -90,7 +90,7 @@ def balance_answer(village_data: VillageData, resources: Sequence[Resource]) -> 
     """Return what is left at the end of the ledgers of one period."""
     books, base = Ledgers(village_data, resources), _period_wording(village_data, resources).base
     last = _last_day(village_data, resources)
-    span = _("到 {day}").format(day=day(last)) if last else base.span
+    span = _("截至{day}").format(day=day(last)) if last else base.span
     closing, remarks = books.by_entity("closing"), _balance_remarks(village_data, resources)
     total = sum(closing.values(), ZERO)
     answer = LedgerWording(books, base._replace(span=span, remarks=remarks), "").answer(
@@ -153,7 +153,7 @@ def account_balances(village_data: VillageData, resources: Sequence[Resource]) -
 def _balance_remarks(village_data: VillageData, resources: Sequence[Resource]) -> tuple[str, ...]:
     """Return what the balance of the ledgers of one period leaves out."""
     count = sum(not one.is_held_back for one in files_of(village_data, resources[-1]))
-    others = [] if len(resources) >= count else [_("这一期还有别的表，没有算在里面。")]
+    others = [] if len(resources) >= count else [_("这一期还有别的表，未计入。")]
     if village_data.unfinished:
         others += unfinished_gaps(village_data, _computed_from(village_data, resources[-1]))
     return (*others, *remarks_on(village_data, resources), *moved_remarks(village_data, resources[-1]))

@@ -145,7 +145,7 @@ class LedgerWording:
         )
         if months == months_of(one.period for one in resources):
             return self
-        remark = _("{entity}只有 {months}的账。").format(
+        remark = _("{entity}只有{months}的账。").format(
             entity=translate_term(entity), months=months_text(months)
         )
         return LedgerWording(self.books, self.base._replace(remarks=(remark,)), self._when)
@@ -161,7 +161,7 @@ class LedgerWording:
 
     def _largest_sentence(self, first: Payment) -> str:
         wording = (
-            _("最大一笔支出是 {day}「{label}」{amount}。")
+            _("最大一笔支出是{day}「{label}」{amount}。")
             if first.day
             else _("最大一笔支出是「{label}」{amount}。")
         )

@@ -64,7 +64,7 @@ def closed_remarks(resource: Resource) -> tuple[str, ...]:
 
 def dated_sentence(resource: Resource, text: str) -> str:
     """Return ``text`` opened by the time that the record speaks of."""
-    opening = _("据 {span}的记录，{text}") if resource.item.period_kind is None else _("{span}，{text}")
+    opening = _("据{span}记录，{text}") if resource.item.period_kind is None else _("{span}，{text}")
     return opening.format(span=part_span(resource.period.title, resource), text=text)
 
 
@@ -72,7 +72,7 @@ def nil_answer(village_data: VillageData, obligation: Obligation) -> Answer:
     """Return that the register declares nothing to report for a period."""
     item, period = obligation.item, obligation.period
     title = translate_term(item.title)
-    sentence = _("{span}，{title}登记为本期没有要公开的事。").format(span=period.title, title=title)
+    sentence = _("{span}，{title}无公开事项。").format(span=period.title, title=title)
     source, url = _("公开登记簿"), village_data.item_url(item.name)
     asked = _lead_questions(item, title)
     return Answer(item.name, NIL, asked, sentence, period.title, period.start, period.end, source, url)

@@ -44,8 +44,8 @@ def months_text(months: Iterable[int]) -> str:
 
 def _run_text(first: int, last: int) -> str:
     if first == last:
-        return _("{month} 月").format(month=first, month_name=month_name(first))
-    return _("{first} 至 {last} 月").format(first=first, last=last)
+        return _("{month}月").format(month=first, month_name=month_name(first))
+    return _("{first}至{last}月").format(first=first, last=last)
 
 
 def year_span(village_data: VillageData, resources: Sequence[Resource]) -> str:
@@ -53,11 +53,11 @@ def year_span(village_data: VillageData, resources: Sequence[Resource]) -> str:
     last = resources[-1].period
     months = months_of(resource.period for resource in resources)
     if len(months) == _MONTHS:
-        span = _("{year} 年全年").format(year=last.end.year)
+        span = _("{year}年全年").format(year=last.end.year)
     else:
-        span = _("{year} 年 {months}").format(year=last.end.year, months=months_text(months))
+        span = _("{year}年{months}").format(year=last.end.year, months=months_text(months))
     if not village_data.is_past(last.end):
-        return _("{span}（最后一期还没有过完）").format(span=span)
+        return _("{span}（最后一期未满）").format(span=span)
     if not village_data.is_whole(resources[-1]):
         return _recorded_until(village_data, span, resources[-1])
     return span
@@ -65,7 +65,7 @@ def year_span(village_data: VillageData, resources: Sequence[Resource]) -> str:
 
 def _recorded_until(village_data: VillageData, span: str, resource: Resource) -> str:
     last = village_data.covered_until(resource) or resource.period.start
-    return _("{period}（记到 {day}）").format(period=span, day=month_day(last))
+    return _("{period}（截至{day}）").format(period=span, day=month_day(last))
 
 
 def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> Iterator[str]:
@@ -78,10 +78,10 @@ def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> I
 def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator[str]:
     """Yield a remark on the tables that are ``held`` back, and on earlier months without one."""
     if held:
-        yield _("{title}待更正，没有算在里面。").format(title=_("、").join(one.title for one in held))
+        yield _("{title}待更正，未计入。").format(title=_("、").join(one.title for one in held))
     known = months_of(resource.period for resource in (*counted, *held))
     if missing := set(range(1, counted[-1].period.end.month)) - known:
-        yield _("{months}没有表，没有算在里面。").format(months=months_text(missing))
+        yield _("{months}缺表，未计入。").format(months=months_text(missing))
 
 
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:
@@ -174,8 +174,8 @@ def events_of_year(village_data: VillageData, resource: Resource) -> list[Resour
 def other_events(village_data: VillageData, resource: Resource) -> Iterator[str]:
     """Yield a remark if the year has more tables of an event than ``resource``."""
     if (count := len(events_of_year(village_data, resource)) - 1) > 0:
-        wording = ngettext("{year} 年另有 {count} 次记录，没有算在里面。", count)
+        wording = ngettext("{year}年另有 {count} 次记录，未计入。", count)
         if resource.item.is_private:
             # Another list may hold the same households again.
-            wording = ngettext("这是这一次公示的名单；{year} 年另外还公示过 {count} 次。", count)
+            wording = ngettext("只含本次公示的名单；{year}年另公示过 {count} 次。", count)
         yield wording.format(year=resource.period.end.year, count=count)

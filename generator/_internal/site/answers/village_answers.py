@@ -99,7 +99,7 @@ def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
         return lead
     if not (names := [one.subject for one in others if one.period == first.period and not is_part(one)]):
         return lead
-    remark = _("这一期另有{names}，没有算在里面。").format(names=_("、").join(names))
+    remark = _("这一期另有{names}，未计入。").format(names=_("、").join(names))
     return lead.noting([remark])
 
 
@@ -300,12 +300,12 @@ def _later_records(village_data: VillageData, resource: Resource) -> Iterator[st
     """Yield a remark on a later record: one that is held back, next year's, or overdue."""
     later = [one for one in reversed(series_of(village_data, resource)) if one.period > resource.period]
     for held in (one for one in later if one.is_held_back):
-        yield _("{title}待更正，这里是在它以前的情况。").format(title=held.title)
+        yield _("{title}待更正，这是此前的数据。").format(title=held.title)
     if later and resource.period.kind == "year":
         yield _("另有更新的「{title}」，这里说的不是它。").format(title=later[0].title)
     is_last = resource.period == village_data.items[resource.item.name][-1].period
     if is_last and (overdue := village_data.once(_first_overdue, resource.item.name)):
-        yield _("{period}的还没有公开，这里是在它以前的情况。").format(period=overdue.title)
+        yield _("{period}的还没有公开，这是此前的数据。").format(period=overdue.title)
 
 
 def _first_overdue(village_data: VillageData, item_name: str) -> Period | None:

@@ -95,7 +95,7 @@ def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[Ledger
         number(value, summaries[-1].unit or YUAN).text for value in (account.income, account.expense)
     )
     span = _("{name}（{unit}）").format(
-        name=_("{year} 年 {months}").format(year=year, months=months), unit=translate_term(account.entity)
+        name=_("{year}年{months}").format(year=year, months=months), unit=translate_term(account.entity)
     )
     return _("{span}，{text}").format(
         span=span, text=_("收入 {income}，支出 {expense}。").format(income=income, expense=expense)
@@ -128,7 +128,7 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
         r.period for r in held
     )
     if not has_all:
-        remark = _("没有 {year} 年同样几个月的完整的账，不作比较。").format(year=year)
+        remark = _("没有{year}年同样几个月的完整的账，不作比较。").format(year=year)
         # What last year's books do have is told, unless it would need remarks of its own.
         if held or not counted or remarks_on(books.village, counted):
             return "", remark
@@ -150,7 +150,7 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
             _("多 {difference}") if difference > 0 else _("少 {difference}") if difference else _("一样")
         )
         phrases[side] = wording.format(difference=yuan(abs(difference)))
-    return _("和 {year} 年同期比，收入{income}，支出{expense}。").format(year=year, **phrases), ""
+    return _("和{year}年同期比，收入{income}，支出{expense}。").format(year=year, **phrases), ""
 
 
 def not_compared(now: Sequence[Resource], before: Sequence[Resource]) -> str:
@@ -257,7 +257,7 @@ def _large(wording: LedgerWording, title: str) -> Answer:
     total, size = sum((payment.amount for payment in large), ZERO), yuan(LARGE)
     text = _("没有 {size}以上的支出。")
     if not is_complete(wording.books.village, wording.books.resources):
-        text = _("有没有 {size}以上的支出，账不全，还说不准。")
+        text = _("有没有 {size}以上的支出，账不全，无法确定。")
     if large:
         text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large))
     question = _("{period}有哪些过万的支出？").format(period=title)

@@ -127,7 +127,7 @@ def _terms(resource: Resource, rule: EntitlementRule, record: _Record) -> str:
     paid = record.get(rule.paid)
     if not resource.item.is_document or not isinstance(paid, date) or not record[rule.rate]:
         return ""
-    return _("从 {day}起发放。").format(day=day(paid))
+    return _("从{day}起发放。").format(day=day(paid))
 
 
 def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
@@ -146,7 +146,7 @@ def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> I
                 warning = _("{period}的表里没有：{names}。现在还有没有、是多少，要问村委会或者乡镇。").format(
                     period=resource.period.title, names=_("、").join(names)
                 )
-                title = _("只在 {period}的表里的").format(period=before.period.title)
+                title = _("只在{period}的表里的").format(period=before.period.title)
                 source = _source(village_data, before)
                 yield StandardsCard(
                     f"{before.item.name}-{before.stem}", LISTED, title, "", "", warning, (), source
@@ -199,9 +199,9 @@ def _other_year(resource: Resource, records: Sequence[_Record], today: date) -> 
     """Return a warning unless the table is of this year; a plan is decided and paid after its own year."""
     days = [cell for record in records for cell in record.values() if isinstance(cell, date)]
     if max((resource.period.end, *days)).year < today.year:
-        return _("这是 {period}的标准，是往年的，现在可能不同。").format(period=resource.period.title)
+        return _("这是{period}的标准，是往年的，现在可能不同。").format(period=resource.period.title)
     if resource.period.start.year > today.year:
-        return _("这是 {period}的标准，现在还没有到。").format(period=resource.period.title)
+        return _("这是{period}的标准，现在还没有到。").format(period=resource.period.title)
     return ""
 
 

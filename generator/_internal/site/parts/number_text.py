@@ -95,7 +95,7 @@ def day(value: date | None) -> str:
     """Return a date with its year: 2026年3月5日."""
     if value is None:
         return ""
-    return _("{year} 年 {month} 月 {day} 日").format(
+    return _("{year}年{month}月{day}日").format(
         year=value.year, month=value.month, day=value.day, month_name=month_name(value.month)
     )
 
@@ -107,7 +107,7 @@ def weekday(value: date) -> str:
 
 def month_of(value: date) -> str:
     """Return the month of a date: 3月."""
-    return _("{month} 月").format(month=value.month, month_name=month_name(value.month))
+    return _("{month}月").format(month=value.month, month_name=month_name(value.month))
 
 
 @cached_per_language(4_096)
@@ -120,9 +120,7 @@ def month_day(value: date | None) -> str:
     """Return a date without its year: 3月5日."""
     if value is None:
         return ""
-    return _("{month} 月 {day} 日").format(
-        month=value.month, day=value.day, month_name=month_name(value.month)
-    )
+    return _("{month}月{day}日").format(month=value.month, day=value.day, month_name=month_name(value.month))
 
 
 def qualified(text: str, phrases: Sequence[str]) -> str:

@@ -72,7 +72,7 @@ def badge_of(obligation: Obligation) -> Badge:
         return Badge(_("待更正"), Tone.HELD)
     if obligation.display is not None and obligation.display.is_running and not obligation.days_late:
         end = obligation.display.end
-        return Badge(_("公示至 {day}").format(day=day_beside(end, obligation.period.end.year)), Tone.OK, end)
+        return Badge(_("公示至{day}").format(day=day_beside(end, obligation.period.end.year)), Tone.OK, end)
     if obligation.display is not None and obligation.display.is_short:
         return Badge(
             ngettext("公示不足 {days} 天", obligation.display.least).format(days=obligation.display.least),
@@ -98,11 +98,11 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
     """Return when an obligation was met or is due, and how many ``times`` its record was corrected."""
     if obligation.is_open and obligation.due is not None:
         if obligation.due.is_binding:
-            return _("应在 {day}前公开").format(day=day(obligation.due.day))
-        return _("建议在 {day}前公开").format(day=day(obligation.due.day))
+            return _("应在{day}前公开").format(day=day(obligation.due.day))
+        return _("建议在{day}前公开").format(day=day(obligation.due.day))
     if obligation.state is ObligationStatus.NIL:
         reason = redact_text(obligation.publication.note) if obligation.publication is not None else ""
-        nothing = _("村里登记：本期没有这一项")
+        nothing = _("本期无公开事项")
         return _("{nothing}，{why}").format(nothing=nothing, why=reason) if reason else nothing
     posted = _("已在网上公开，没有张贴登记")
     if obligation.state is ObligationStatus.HELD:

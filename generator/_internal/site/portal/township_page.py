@@ -161,9 +161,9 @@ def _late_line(village: VillageSummary) -> ListLink:
 
 def _late_text(record: LateRecord) -> str:
     wording = (
-        _("{item}最晚应在 {due}公开，迟了 {days} 天")
+        _("{item}最晚应在{due}公开，迟了 {days} 天")
         if record.posted
-        else _("{item}最晚应在 {due}公开，还没有公开")
+        else _("{item}最晚应在{due}公开，还没有公开")
     )
     return wording.format(
         item=translate_term(record.item), due=day(date.fromisoformat(record.due)), days=record.days
@@ -212,7 +212,7 @@ def _card(village: VillageSummary) -> VillageCard:
 def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
     """Yield the sentences on a village's newest ledger."""
     period, until = Period.parse(books[0].period).title, max(entry.until for entry in books)
-    yield _("到 {day}").format(day=day(date.fromisoformat(until))) if until else period
+    yield _("截至{day}").format(day=day(date.fromisoformat(until))) if until else period
     if len(books) > 1:
         parts = (f"{translate_term(one.entity)} {rounded_amount(Decimal(one.closing))}" for one in books)
         yield _("，").join(parts)
@@ -224,11 +224,11 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
 
 def _omissions(books: Sequence[NewestBooks]) -> Iterator[str]:
     if books[0].is_partial:
-        yield _("这一期还有别的表，没有算在里面。")
+        yield _("这一期还有别的表，未计入。")
     if books[0].left_out:
         amount = rounded_amount(Decimal(books[0].left_out))
-        yield _("有的账户这一期没有记，没有算在里面，原来有 {amount}").format(amount=amount)
+        yield _("有的账户这一期没有记，未计入，原来有 {amount}").format(amount=amount)
     if books[0].has_remarks and not (books[0].is_partial or books[0].left_out):
         yield _("这一期的账有要说明的地方，见村里的网页。")
     if books[0].is_outdated:
-        yield _("后来的账待更正，这里是在它以前的情况。")
+        yield _("后来的账待更正，这是此前的数据。")

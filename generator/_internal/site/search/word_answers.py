@@ -42,22 +42,22 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
     shown = [one for one in events if not one.is_held_back and village_data.has_come(one.period.start)]
     count = sum(len(tables[one.path]) if one.path in tables else closed[one.path].rows for one in shown)
     sentence = _(
-        "{year} 年的宅基地审批名单有 {lists} 份，共 {count} 条。"
+        "{year}年的宅基地审批名单有 {lists} 份，共 {count} 条。"
         "{day}的一份有 {rows} 条，正在公示；批给了谁，看原表。"
     )
-    held, hidden = _("{title}待更正，没有算在里面。"), _("{days}的名单不在公示期，不显示姓名。")
+    held, hidden = _("{title}待更正，未计入。"), _("{days}的名单不在公示期，不显示姓名。")
     days = _("、").join(dict.fromkeys(month_day(one.period.end) for one in shown if one.path not in tables))
     yield Answer(
         item=_HOMESTEADS,
         name=EVENTS,
         asked=(
-            _("{year} 年宅基地批了几户，批给了谁？").format(year=year),
+            _("{year}年宅基地批了几户，批给了谁？").format(year=year),
             *(f"{year}年{words}" for words in _ASKED_OF_HOMESTEADS),
         ),
         sentence=sentence.format(
             year=year, lists=len(shown), count=count, day=month_day(newest.period.end), rows=len(newest.table)
         ),
-        span=_("{year} 年").format(year=year),
+        span=_("{year}年").format(year=year),
         start=newest.period.start,
         end=newest.period.end,
         source=source_of(village_data, newest),

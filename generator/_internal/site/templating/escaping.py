@@ -14,7 +14,7 @@ _SAFE_TYPES = (int, date)
 _UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处]"
 _DATE = r"(?<!\d)(?:\d{4}年)?\d\d?月(?:\d\d?日)?"
 _FIGURE_OR_DATE = re.compile(rf"{_DATE}|(?<![\w.,-])-?\d[\d,.]* (?:{_UNIT})")
-_ROW = re.compile(rf"([^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,3}}|{_DATE}(?=。))([，。])")
+_ROW = re.compile(rf"((?:\d[\d,.]* )?[^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,3}}|{_DATE}(?=。))([，。])")
 _TRAILING_NOTE = re.compile(r"（[^（）]*）$")
 _TRAILING_UNIT = re.compile(r"(?<=\d) ([^\d]+)$")
 

@@ -46,7 +46,7 @@ def calendar_page(village_data: VillageData, renderer: Renderer) -> Page:
         # The tile has the last day of display, which the badge would repeat.
         (_("公示到哪一天"), tuple(_without_day_badge(line) for line in view.on_display)),
         (_("最晚哪一天公开"), view.coming),
-        (_("村里登记没有的"), view.nil),
+        (_("无公开事项的各期"), view.nil),
     )
     content = renderer.content("calendar.html.j2", url, sections=sections, file=view.file)
     description = _("{village}公开日历").format(village=village_data.village.name)
@@ -124,10 +124,10 @@ def _title(coming: UpcomingPeriod) -> str:
 
 def _note(coming: UpcomingPeriod) -> str:
     if coming.basis:
-        return _("应在 {day}前公开（{basis}）").format(
+        return _("应在{day}前公开（{basis}）").format(
             day=day(coming.due.day), basis=translate_again(coming.basis)
         )
-    return _("建议在 {day}前公开").format(day=day(coming.due.day))
+    return _("建议在{day}前公开").format(day=day(coming.due.day))
 
 
 def calendar_file(village_data: VillageData) -> File:

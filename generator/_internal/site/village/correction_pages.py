@@ -107,7 +107,7 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
         first = _("首次公开：{day}（公开日志）").format(day=day(logged))
     else:
         first = (
-            _("首次公开：{day}张贴（据村里的登记，网站的公开日志证明不了）").format(day=day(posted))
+            _("首次公开：{day}张贴（据登记簿，网站的公开日志证明不了）").format(day=day(posted))
             if posted
             else ""
         )

@@ -82,7 +82,7 @@ def _without_day(village_data: VillageData, document: Resource, last: date | Non
     posted, is_notice = day_of(document), document.item.name == NOTICE
     when = near_day(village_data, posted)
     hint = (_("{day}的通知") if is_notice else _("{day}开的会")).format(day=when)
-    title = _("待更正，内容请问村里")
+    title = _("待更正，内容暂不显示")
     if document.path in village_data.tables:
         title = _marked(village_data, document, head_cell(document, "lead") or document.title)
     line = ListLink(title, hint, None, village_data.resource_url(document), posted, last)

@@ -151,7 +151,7 @@ def home_view(
     return HomeView(
         name=village.name,
         heading=_money_heading(village) if cards else village.name,
-        subtitle=_("截至 {day} · 单位：元").format(day=day(last)) if last else "",
+        subtitle=_("截至{day} · 单位：元").format(day=day(last)) if last else "",
         cards=cards,
         ledger=ListLink(_("看每一笔"), newest.title, None, village_data.resource_url(newest))
         if newest
@@ -284,7 +284,7 @@ def _remarks(
     # The latest balance includes every period before it, shown or not.
     balance_note = _("（结余除外）")
     for resource in held_back:
-        remark = _("{title}待更正，没有计入这一页的数").format(title=resource.title)
+        remark = _("{title}待更正，本页未计入").format(title=resource.title)
         yield remark + balance_note * (resource.period < last)
     gaps = [
         obligation.period
@@ -299,8 +299,8 @@ def _remarks(
     if gaps := [gap for gap in gaps if gap.end.year == year]:
         periods = _("、").join(gap.title for gap in gaps)
         if len(gaps) > _MAX_NAMED:
-            periods = _("{year} 年 {months}").format(year=year, months=months_text(months_of(gaps)))
-        remark = _("{period}还没有公开，没有计入这一页的数").format(period=periods)
+            periods = _("{year}年{months}").format(year=year, months=months_text(months_of(gaps)))
+        remark = _("{period}还没有公开，本页未计入").format(period=periods)
         yield remark + balance_note * (min(gaps) < last)
     if later:
         wording = ngettext("{period}起还有 {count} 期没有公开", len(later))
@@ -416,7 +416,7 @@ def dissolved_village_notice(village_data: VillageData) -> str:
     village = village_data.village
     if not village.is_closed_on(village_data.checked_village.as_of):
         return ""
-    return _("{name}已于 {day}撤销，本站保留原有公开内容，不再更新").format(
+    return _("{name}已于{day}撤销，本站保留原有公开内容，不再更新").format(
         name=village.name, day=day(village.valid_to)
     )
 

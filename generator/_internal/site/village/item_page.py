@@ -329,7 +329,7 @@ def _year_totals(amounts: dict[Period, _IncomeExpense]) -> Iterator[tuple[str, _
     last = max(period.end.month for period in this_year)
     for row_year, periods in ((year, this_year), (year - 1, last_year)):
         pairs = [amounts[period] for period in periods if period is not None]
-        title = _("{year} 年到 {month} 月").format(year=row_year, month=last)
+        title = _("{year}年到{month}月").format(year=row_year, month=last)
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 

@@ -77,21 +77,24 @@ def list_total(resource: Resource) -> str:
 
 
 def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
-    """Return the newest subsidy's rate or total, its day for objections or its period, and its address."""
+    """Return the newest subsidy's rate or total, its day for objections or its period, and its address.
+
+    Only what a list's commitment holds is told: whoever verifies the home page has no lists.
+    """
     lists = begun(
         village_data, village_data.items.get("subsidy") or village_data.items.get("welfare_list", ())
     )
     if not lists:
         return None
     newest = max(lists, key=lambda one: (bool(_last_day(village_data, one)), one.period))
-    table, total = village_data.tables.get(newest.path), list_total(newest)
+    total = list_total(newest)
     title = newest.as_part(newest.subject)
-    fact = _("{title}名单合计{total}").format(title=title, total=total) if total else title
-    rates = _rates(table) if table is not None and not table.schema.name_of("category") else {}
+    fact = _("{title}共 {total}").format(title=title, total=total) if total else title
+    rates = totals_of_closed(newest).standard if total and not newest.item.schema.name_of("category") else {}
     if len(rates) == 1:
         ((measure, paid),) = rates.items()
-        wording = _("{title}每{unit}{rate}起") if len(set(paid)) > 1 else _("{title}每{unit}{rate}")
-        fact = wording.format(title=newest.subject, unit=translate_term(measure), rate=_yuan(min(paid)))
+        wording = _("{title}每{unit} {rate}")
+        fact = wording.format(title=newest.subject, unit=translate_term(measure), rate=_yuan(paid))
     last = _last_day(village_data, newest)
     when = _("名单公示到{day}").format(day=last) if last else newest.period.title
     return fact, _("待更正") if newest.is_held_back else when, village_data.resource_url(newest)
@@ -112,7 +115,7 @@ def names_with_working(table: Table) -> Mapping[str, list[str]]:
 
 def _last_day(village_data: VillageData, resource: Resource) -> str:
     obligation = village_data.obligations.get(resource.path)
-    display = obligation.display if obligation and resource.path in village_data.tables else None
+    display = obligation.display if obligation and not resource.is_held_back else None
     if display is None or not display.is_running:
         return ""
     return day_beside(display.end, display.start.year)

@@ -221,7 +221,7 @@ def _display_notice(village_data: VillageData, resource: Resource) -> str:
         return ""
     if obligation is None or obligation.display is None:
         return ""
-    return _("本名单公示到 {end}，到期揭下收回，不得拍照转发。").format(end=day(obligation.display.end))
+    return _("本名单公示到{end}，到期揭下收回，不得拍照转发。").format(end=day(obligation.display.end))
 
 
 def _digest_text(digest: str) -> DigestText | None:

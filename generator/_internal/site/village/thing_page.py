@@ -232,7 +232,11 @@ def _document_note(village_data: VillageData, entry: Entry, stated: str = "") ->
     note = stated or _part_counts(entry)
     if result := entry.text("result"):
         until = entry.cell(entry.table.schema.name_of("until"))
-        terms = (translate_term(result), _amounts_text(entry), until and _("到 {day}").format(day=day(until)))
+        terms = (
+            translate_term(result),
+            _amounts_text(entry),
+            until and _("截至{day}").format(day=day(until)),
+        )
         note = _("：").join((entry.text("lead"), _("，").join(filter(None, terms))))
     return _("；").join(filter(None, (note, *title_notes(village_data, entry.resource))))
 

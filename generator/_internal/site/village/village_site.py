@@ -46,10 +46,15 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
     published = published_of(village_data)
     package = package_file(village_data, published)
     zipped = zipped_package(village_data, published)
+    digests = {path: downloads.digest for path, downloads in published.items()}
     with own_terms(village_data):
         pages = _pages(village_data, renderer, villages, published, package, len(zipped.content))
-        nav, answers = _nav(village_data), answers_file(village_data)
-    digests = {path: downloads.digest for path, downloads in published.items()}
+        nav = _nav(village_data)
+        index = (
+            *index_files(village_data, pages),
+            answers_file(village_data),
+            titles_file(village_data, digests),
+        )
     files = [file for downloads in published.values() for file in downloads.files]
     files += [downloads.copy for downloads in published.values() if downloads.copy is not None]
     return Site(
@@ -62,9 +67,7 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
             package,
             zipped,
             calendar_file(village_data),
-            *index_files(village_data, pages),
-            answers,
-            titles_file(village_data, digests),
+            *index,
             *feed_files(village_data, pages),
             *correction_feed(village_data),
             *replaced_file(village_data),

@@ -110,7 +110,7 @@ def short_title(period: Period) -> str:
     """Return a month without its year, and any other period's title."""
     month = period.start.month
     if period.kind == "month":
-        return _("{month} 月").format(month=month, month_name=month_name(month))
+        return _("{month}月").format(month=month, month_name=month_name(month))
     return period.title
 
 
@@ -195,8 +195,8 @@ def _totals_of(ledger: LedgerSummary, entities: set[str]) -> EntityTotals:
 
 def _change(difference: Decimal, since: str) -> str:
     if not difference:
-        return _("和 {day}一样多").format(day=since)
-    wording = _("比 {day}多 {amount}") if difference > 0 else _("比 {day}少 {amount}")
+        return _("和{day}一样多").format(day=since)
+    wording = _("比{day}多 {amount}") if difference > 0 else _("比{day}少 {amount}")
     return wording.format(day=since, amount=rounded_amount(abs(difference)))
 
 

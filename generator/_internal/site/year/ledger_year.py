@@ -101,7 +101,7 @@ def _has_address(village_data: VillageData) -> bool:
 def span_of(village_data: VillageData, year: LedgerYear) -> str:
     """Return the published months in words."""
     if not year.summaries:
-        return _("{year} 年").format(year=year.year)
+        return _("{year}年").format(year=year.year)
     return year_span(village_data, [summary.resource for summary in year.summaries])
 
 

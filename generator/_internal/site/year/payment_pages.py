@@ -102,7 +102,7 @@ class YearPayments:
         """Return how many payments are large."""
         large = self.large()
         if not large and not self._is_complete:
-            return _("有没有 {size}以上的支出，账不全，还说不准。").format(size=_("1 万元"))
+            return _("有没有 {size}以上的支出，账不全，无法确定。").format(size=_("1 万元"))
         if not large:
             return _("没有满 1 万元的支出。")
         text = ngettext("{size}以上的支出有 {count} 笔，共 {amount}。", len(large)).format(
@@ -128,7 +128,7 @@ class YearPayments:
         remarks = [*left_out(self._village_data, year), *passing][:1]
         for number, url in enumerate(urls, start=1):
             rows = range((number - 1) * ROWS_PER_PAGE, min(number * ROWS_PER_PAGE, total))
-            title = _("{year} 年的每一笔支出").format(year=year.year)
+            title = _("{year}年的每一笔支出").format(year=year.year)
             if number > 1:
                 title = _("{title}（第 {number} 页）").format(title=title, number=number)
             content = renderer.content(

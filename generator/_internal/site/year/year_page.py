@@ -165,7 +165,7 @@ def year_view(
     lead = lead.noting(remarks)
     return YearView(
         title=title,
-        span=span if is_over else _("{span}，这一年还没有过完").format(span=span),
+        span=span if is_over else _("{span}，未满一年").format(span=span),
         remarks=lead.remarks,
         source=source + _("收支按账上记的类别算。") + _("以万计的数是四舍五入的。"),
         links=links,
@@ -220,7 +220,7 @@ def _transfers_note(year: LedgerYear) -> str:
 
 
 def _bill_title(year: LedgerYear) -> str:
-    return _("{year} 年的账单").format(year=year.year)
+    return _("{year}年的账单").format(year=year.year)
 
 
 def _categories(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> Iterator[CategoryBars]:
@@ -304,7 +304,7 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
     before = next((other for other in years if other.year == year.year - 1), None)
     common = _whole_periods(village_data, year) & _whole_periods(village_data, before) if before else set()
     if before is None or not common:
-        finding = _("{year} 年没有可以对照的同期的账，不能比。").format(year=year.year - 1)
+        finding = _("{year}年同期没有完整的账，不能比。").format(year=year.year - 1)
         return LastYear((finding,), links=_bill_line(village_data, before))
     sound = {one for one in common if can_compare(village_data, _files(year, {one}), _files(before, {one}))}
     if not sound:
@@ -314,7 +314,7 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
         )
     both = [[s for s in own.summaries if _months(s.resource.period) in sound] for own in (year, before)]
     months = months_text(months_of(summary.resource.period for summary in both[0]))
-    opening = _("只比两年都有账的 {months}。") if sound == common else _("只比两年的账都齐全的 {months}。")
+    opening = _("只比两年都有账的{months}。") if sound == common else _("只比两年的账都齐全的{months}。")
     findings = [opening.format(months=months)]
     sums = [
         (translate_term(getattr(both[0][0], name)), tone, _total(both[0], name), _total(both[1], name))
@@ -326,7 +326,7 @@ def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[Ledg
         wording = _("{side}一样多。") if now == then else wording
         findings.append(wording.format(side=side, amount=rounded_amount(abs(now - then))))
         for number, value, own_tone in ((year.year - 1, then, "nil"), (year.year, now, tone)):
-            label = _("{year} 年{side}").format(year=number, side=side)
+            label = _("{year}年{side}").format(year=number, side=side)
             rows.append(BillRow(label, in_unit(amount(value), YUAN), share_of(value, longest), own_tone))
     return LastYear(tuple(findings), tuple(rows))
 
@@ -377,7 +377,7 @@ def _debts(village_data: VillageData, year: LedgerYear, *, is_newest: bool) -> t
     """Return the answer of the year's last published table of debts; the newest year may take any."""
     resources = [r for r in village_data.items.get(DEBTS, ()) if is_newest or r.period.end.year == year.year]
     if not resources:
-        return None, _("这里没有这一年的债权债务表，欠不欠钱看不出来。")
+        return None, _("这一年的债权债务表还没有公开。")
     published = begun(village_data, [one for one in resources if one.path in village_data.tables])
     if not published:
         remark = _("{title}待更正，更正前不公布数字").format(title=resources[-1].title)

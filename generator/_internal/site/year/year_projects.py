@@ -78,7 +78,7 @@ def _left_open(village_data: VillageData, things: Iterable[Thing], year: int) ->
     """Yield the projects that an earlier year's table left unfinished and that this year's lacks."""
     for thing in things:
         if last := village_data.things.left_open(thing, Period.holding(date(year, 1, 1), "year")):
-            yield _("「{name}」在 {period}的表里是{state}，这一年的表里没有它。").format(
+            yield _("「{name}」在{period}的表里是{state}，这一年的表里没有它。").format(
                 name=last.text("lead") or thing.title,
                 period=last.resource.period.title,
                 state=translate_term(state_of(thing.rule, last)),

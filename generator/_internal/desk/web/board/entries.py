@@ -388,7 +388,7 @@ class EntryMaker:
         day, days_late = month_day(record.due.day), self._days_late(record)
         if days_late > 0:
             return _("应在 {day}前公开，已逾期 {days} 天").format(day=day, days=days_late)
-        return (_("应在 {day}前公开") if record.due.is_binding else _("建议在 {day}前公开")).format(day=day)
+        return (_("应在{day}前公开") if record.due.is_binding else _("建议在{day}前公开")).format(day=day)
 
     def _on_record(self, village: Village, record: RecordStatus, landed: Submission | None) -> Entry:
         state = self._proof.state_of(village, record, landed)

@@ -329,5 +329,5 @@ def _posting(line: Publication | None) -> str:
         return ""
     posted = _("{start}张贴").format(start=day(line.posted_from))
     if line.posted_to is not None:
-        posted = _("{start}至 {end}张贴").format(start=day(line.posted_from), end=day(line.posted_to))
+        posted = _("{start}至{end}张贴").format(start=day(line.posted_from), end=day(line.posted_to))
     return posted + (_("（{place}）").format(place=line.location) if line.location else "")

@@ -178,14 +178,14 @@ class RuleFigures:
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
         if time == "end" and village.is_whole(resource):
-            span = _("到 {day}").format(day=day(period.end))
+            span = _("截至{day}").format(day=day(period.end))
         elif time == "to_date":
             # A row's figures run from its start, but a table need not list all that there ever was.
-            span = _("据 {span}的记录").format(span=span)
+            span = _("据{span}记录").format(span=span)
         elif time != "record" and village.has_come(period.start) and not village.is_whole(resource):
             last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
             is_dated = last is not None and period.start <= last and village.has_come(last)
-            wording = _("{period}（记到 {day}）") if is_dated else _("{period}（还没有过完）")
+            wording = _("{period}（截至{day}）") if is_dated else _("{period}（未满一期）")
             if not is_dated and span == village.now("year").title:
                 wording = _("今年以来")
             span = wording.format(period=span, day=month_day(last))
@@ -193,6 +193,4 @@ class RuleFigures:
 
 
 def blank_remark(name: str, count: int) -> str:
-    return _("有 {count} 行没有写「{column}」，没有算在里面。").format(
-        count=count, column=translate_term(name)
-    )
+    return _("有 {count} 行没有写「{column}」，未计入。").format(count=count, column=translate_term(name))

@@ -50,12 +50,12 @@ class RuleSentences:
             return None  # one row has no range
         # That there is none cannot be said while a blank cell may hide one.
         if is_first and sentence.none and rows.unsure and not rows.rows:
-            doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("从表里还说不准。"))
+            doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("表中信息不全，无法确定。"))
             return self._with_span(doubt, choice)
         wording = translate_term(sentence.say if rows.rows else "" if rows.unsure else sentence.none)
         tables = self._figures.rows.year(self._resource) if choice.is_over_year else self._figures.tables
         if wording and not rows.rows and not is_complete(self._village, tables):
-            wording = _("从表里还说不准。") if is_first else ""
+            wording = _("表中信息不全，无法确定。") if is_first else ""
         fill = (
             self._of_each_row
             if rows.rows and is_of_each_row(self._rule, sentence, rows)
@@ -100,9 +100,7 @@ class RuleSentences:
         # The day of a record need not be that of its events, or the last that its figures cover.
         is_dated = period.kind == "day" or span != period.title
         is_record = self._rule.time == "record" and not choice.is_over_year and is_dated
-        return (_("据 {span}的记录，{text}") if is_record else _("{span}，{text}")).format(
-            span=span, text=text
-        )
+        return (_("据{span}记录，{text}") if is_record else _("{span}，{text}")).format(span=span, text=text)
 
     def _blank_cells(self, rows: Rows, choice: RowChoice) -> Iterator[str]:
         """Yield which rows could not be chosen; only things, such as contracts, are named."""
@@ -183,4 +181,4 @@ class RuleSentences:
         paths = {one.path for one in counted}
         for one in all_tables:
             if is_part(one) and not one.is_held_back and one.path not in paths:
-                yield _("{title}的数不能相加，没有算在里面。").format(title=one.title)
+                yield _("{title}的数不能相加，未计入。").format(title=one.title)

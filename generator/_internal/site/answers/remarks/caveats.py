@@ -111,9 +111,7 @@ def _caveats(village_data: VillageData, resources: Sequence[Resource]) -> Iterat
 def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
     period, files = resource.period, files_of(village_data, resource)
     held = [one for one in files if one.is_held_back]
-    caveats = [
-        _Caveat(None, _("{title}待更正，没有算在里面。").format(title=one.title), True) for one in held
-    ]
+    caveats = [_Caveat(None, _("{title}待更正，未计入。").format(title=one.title), True) for one in held]
     if not held:
         lacks = [_Caveat(period, text, True) for text in not_carried_remarks(village_data, files)]
         caveats += lacks or _lacking(village_data, files)

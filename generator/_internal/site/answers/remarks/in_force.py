@@ -59,9 +59,9 @@ def standing_remarks(
     is_single = is_own and len(counted) == 1
     if count := sum(one.has_run_out for _row, one in found):
         wording = (
-            _("{column}已经过了，表里没有写后来怎样。")
+            _("{column}已经过了，表中未写后续。")
             if is_single
-            else _("有 {count} 行的{column}已经过了，表里没有写后来怎样。")
+            else _("有 {count} 行的{column}已经过了，表中未写后续。")
         )
         yield wording.format(count=count, column=_last_day(rule))
     others = [(row, one) for row, one in found if not one.has_run_out]
@@ -75,7 +75,7 @@ def standing_remarks(
 
 def not_yet_remark(first: date) -> str:
     """Return the remark on what begins on a day that has not come."""
-    return _("这里说的是 {day}起的事，现在还没有到。").format(day=day(first))
+    return _("这里说的是{day}起的安排，尚未开始。").format(day=day(first))
 
 
 def _last_day(rule: InForce) -> str:

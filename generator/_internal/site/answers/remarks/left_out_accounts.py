@@ -43,7 +43,7 @@ def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) ->
     ):
         remarks = _account_remarks(village_data, first)
     if not remarks and any(finding.code == "balance-missing" for one in files for finding in one.findings):
-        return [_("以前的表里还有余额，这一期没有接着写，没有算在里面。")]
+        return [_("以前的表里还有余额，这一期没有接着写，未计入。")]
     return remarks
 
 
@@ -83,7 +83,7 @@ def _entry_remarks(entries: Sequence[_Entry]) -> Iterator[str]:
     for period, group in groupby(entries, key=lambda entry: entry[0].period):
         names = [_entry_name(resource, index) for resource, index, _closing in group]
         listed = _("、").join(names[:_MOST_NAMED])
-        yield _("{period}的表里还有{entries}，这一期没有接着写，没有算在里面。").format(
+        yield _("{period}的表里还有{entries}，这一期没有接着写，未计入。").format(
             period=period.title,
             entries=_("{names}等").format(names=listed) if names[_MOST_NAMED:] else listed,
         )
@@ -103,7 +103,7 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     if not (accounts := left_out_accounts(village_data, ledger)):
         return []
     periods = {period for _name, period in accounts}
-    remark = _("这一期没有{entity}的账，没有算在里面（{period}还有 {amount}）。").format(
+    remark = _("这一期没有{entity}的账，未计入（{period}还有 {amount}）。").format(
         entity=_("、").join(dict.fromkeys(_named(name) for name, _period in accounts)),
         period=periods.pop().title if len(periods) == 1 else _("原来"),
         amount=number(sum(accounts.values()), YUAN).text,

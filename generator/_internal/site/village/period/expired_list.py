@@ -26,12 +26,10 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
     elif obligation.display is None:
         reason = _("登记簿里没有写这份名单公示到哪一天，所以姓名不显示。")
     elif village_data.checked_village.as_of < obligation.display.start:
-        reason = _("这份名单从 {start} 起公示，现在还不显示姓名。").format(
-            start=day(obligation.display.start)
-        )
+        reason = _("这份名单从{start}起公示，现在还不显示姓名。").format(start=day(obligation.display.start))
     elif obligation.display.is_running:
         reason = _(
-            "这份名单正在公示（{start} 至 {end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
+            "这份名单正在公示（{start}至{end}），但发布网站的机器上缺少它，姓名暂时显示不了；请到公开栏看。"
         ).format(start=day(obligation.display.start), end=day(obligation.display.end))
     elif max(village_data.checked_village.as_of, village_data.today or date.min) <= obligation.display.end:
         reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
@@ -42,7 +40,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
 
 def lookup_sentence() -> str:
     """Return how a household learns of its own entry once names are not shown."""
-    return _("要查自己家的一份，请本人向村里的服务窗口查询。")
+    return _("要查自己家的一份，请本人到服务窗口查询。")
 
 
 def until_notice(village_data: VillageData, resource: Resource) -> Markup:
@@ -63,7 +61,7 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
         return Markup("")
     end = obligation.display.end
     until = _("公示到{day}，期满请勿转发。").format(day=day(end))
-    over = _("公示期已满（到 {day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
+    over = _("公示期已满（到{day}为止），名单不再显示。手机上的日期不对的，请改好再打开。").format(
         day=day(end)
     )
     return Markup(  # noqa: S704 (both sentences are escaped)
@@ -74,4 +72,4 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
 
 def over_sentence(start: date, end: date) -> str:
     """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
-    return _("公示期已满（{start} 至 {end}），名单不再显示。").format(start=day(start), end=day(end))
+    return _("公示期已满（{start}至{end}），名单不再显示。").format(start=day(start), end=day(end))

@@ -51,8 +51,8 @@ def _sign_off_lines(
 def posting_text(posted_from: date | None, posted_to: date | None, location: str) -> str:
     """Return when and where something is posted."""
     if location == ONLINE and posted_to is not None:
-        return _("{start}至 {end}网上公示").format(start=day(posted_from), end=day(posted_to))
+        return _("{start}至{end}网上公示").format(start=day(posted_from), end=day(posted_to))
     posted = _("{start}张贴").format(start=day(posted_from))
     if posted_to is not None:
-        posted = _("{start}至 {end}张贴").format(start=day(posted_from), end=day(posted_to))
+        posted = _("{start}至{end}张贴").format(start=day(posted_from), end=day(posted_to))
     return posted + (_("（{place}）").format(place=location) if location else "")

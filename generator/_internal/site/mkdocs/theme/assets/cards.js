@@ -15,7 +15,7 @@ self.cunwuCards = function (words, say, make) {
 
   // The markup of the filter figure_rows.
   function rowsOf(text, item) {
-    var ROW = /([^：；。 ]{1,18}?)( -?\d[\d,.]* [\u4e00-\u9fff]{1,3}|\d{4}年\d+月\d+日(?=。))([，。])/g;
+    var ROW = /((?:\d[\d,.]* )?[^：；。 ]{1,18}?)( -?\d[\d,.]* [\u4e00-\u9fff]{1,3}|\d{4}年\d+月\d+日(?=。))([，。])/g;
     if (text.replace(ROW, "")) item.append(text);
     else text.replace(ROW, function (all, label, figure, mark) {
       var row = make("span", "head", item, label);

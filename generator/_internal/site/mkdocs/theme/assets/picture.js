@@ -193,7 +193,7 @@
         stack((points.sentences || []).map(function (text) { return statements(text, plan[0]); })),
         list(points.linesTitle, points.lines, plan[1], line),
         remarks(points),
-        list(_("从 {day}起，记住这几天", { day: points.today }), points.days, plan[2], day)
+        list(_("从{day}起，记住这几天", { day: points.today }), points.days, plan[2], day)
       ].filter(function (part) { return part && part.height; });
       left = room - stack(parts).height - GAP * (parts.length + 1);
       var wanted = prose ? Math.min(7 * 50, paragraph(prose, 36, false, INK, 99).height) + GAP : 0;

@@ -91,7 +91,7 @@
     var date = cunwuToday().split("-").map(Number), month = new Date(cunwuToday() + "T12:00:00").toLocaleString(language, { month: "long" });
     var points = {
       address: code ? code.dataset.code : location.href.split(/[?#]/)[0],
-      today: _("{year} 年 {month} 月 {day} 日", { year: date[0], month: date[1], day: date[2], month_name: month }),
+      today: _("{year}年{month}月{day}日", { year: date[0], month: date[1], day: date[2], month_name: month }),
       isDemo: Boolean(document.querySelector(".cw-demo")),
       sentences: description(title), remarks: warnings(), lines: [],
       text: isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n")

@@ -88,7 +88,7 @@
 
   function shortDay(day) {
     var name = day.toLocaleString(document.documentElement.lang, { month: "long" });
-    return _("{month} 月 {day} 日", { month: day.getMonth() + 1, day: day.getDate(), month_name: name });
+    return _("{month}月{day}日", { month: day.getMonth() + 1, day: day.getDate(), month_name: name });
   }
 
   // Kept on this device alone: what the village's pages held when the reader last said so.
