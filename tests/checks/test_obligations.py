@@ -274,15 +274,18 @@ def without_rows(package: Package) -> Package:
     return replace(package, resources=tuple(map(bare, package.resources)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "valid_to"),
     [
         ("qingshi", None),
-        ("hexin", None),
         ("county", None),
         ("zhuyuan", date(2026, 6, 30)),
         ("zhuyuan", date(2026, 7, 10)),
-        *(pytest.param(slug, None, marks=pytest.mark.soak) for slug in ("zhuyuan", "shiqiao", "qingxi")),
+        *(
+            pytest.param(slug, None, marks=pytest.mark.soak)
+            for slug in ("hexin", "zhuyuan", "shiqiao", "qingxi")
+        ),
     ],
 )
 def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: date | None):

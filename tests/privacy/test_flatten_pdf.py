@@ -38,6 +38,8 @@ MARKS = {
     "bare signature": "/Subtype/Widget/FT/Sig/T(s)/MK<</BG[0]>>",
 }
 
+pytestmark = pytest.mark.slow
+
 
 def pdf(drawing: str, mark: str = "", *, page: str = "", look: str = "1 0 0 rg 0 0 120 80 re f") -> bytes:
     def stream(entries: str, text: str) -> str:

@@ -20,7 +20,9 @@ def item(name: str) -> DisclosureItem:
 def file_of(name: str, stem: str, rows: list[str]) -> Resource:
     """Return a file of an item whose rows are written as in it."""
     described = item(name)
-    header = ",".join(field.name for field in described.schema.filled_in)
+    header = ",".join(
+        field.name for field in described.schema.filled_in[: rows[0].count(",") + 1 if rows else None]
+    )
     path = f"{stem}.csv"
     content = "\n".join([header, *rows]).encode() + b"\n"
     table, findings = read_csv(content, path, TableReader(described.schema))
