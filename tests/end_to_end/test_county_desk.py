@@ -64,6 +64,8 @@ PERSONS = """青石村2026年第三季度高龄津贴发放表
 # The supervisor's is not the clerk's.
 SIGNATURE = "yutang-daocao-qingwa"
 _PATIENCE_MS = 120_000
+# Axe takes a second for a screen: the short walk shows it only the first of each of these.
+_RECURRING = ("invitation", "invited", "sign-in", "preview", "waiting", "review", "public", "board")
 
 
 @dataclass(frozen=True)
@@ -107,6 +109,7 @@ class User(Watched):
         size = options.pop("viewport", DESK)
         super().__init__(browser, address, size, scripts=True, ignore_https_errors=True, **options)
         self.name, self.actions, self._folder, self.keeps_all = name, 0, folder, False
+        self.judged: set[str] | None = None
         self.page.set_default_timeout(_PATIENCE_MS)
         self.page.on("console", lambda line: line.type == "error" and self.complaints.append(line.text))
 
@@ -149,13 +152,21 @@ class User(Watched):
         wrong += page.evaluate(SMALL) + TECHNICAL.findall(page.locator("body").text_content() or "")
         wrong += [
             f"{violation['id']} {node['target']}"
-            for violation in violations_of_whole(page)
+            for violation in (violations_of_whole(page) if self._is_new(name) else ())
             for node in violation["nodes"]
         ]
         self.complaints += [f"{name}: {one}" for one in wrong]
         if wrong or self.keeps_all:
             number = len(list(self._folder.glob("*.png"))) + 1
             page.screenshot(path=self._folder / f"{number:02}-{self.name}-{name}.png", full_page=True)
+
+    def _is_new(self, screen: str) -> bool:
+        if self.judged is None:
+            return True
+        kind = next(filter(screen.endswith, _RECURRING), f"{self.name} {screen}")
+        is_new = kind not in self.judged
+        self.judged.add(kind)
+        return is_new
 
     def _named(self, words: str) -> Locator:
         button, link = (self.page.get_by_role(role, name=words, exact=True) for role in ("button", "link"))
@@ -285,7 +296,9 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
         User(browser, installed.address, screens, name, **options)
         for name, options in (("administrator", {}), ("clerk", {}), ("supervisor", phone))
     ]
+    judged: set[str] | None = None if request.node.get_closest_marker("soak") else set()
     for user in users:
+        user.judged = judged
         user.keeps_all = request.config.getini("tmp_path_retention_policy") == "all"
         request.addfinalizer(user.page.context.close)
 
