@@ -187,6 +187,6 @@ def test_a_household_s_question_is_two_taps_and_two_swipes_from_home(
         for name in taps:
             page.locator("article").get_by_role("link", name=name).first.click()
         for text in words:
-            box = page.locator("article").get_by_text(text).first.bounding_box()
+            box = page.locator("article").get_by_text(text).locator("visible=true").first.bounding_box()
             assert box is not None
             assert box["y"] < 3 * 700, text

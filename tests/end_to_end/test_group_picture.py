@@ -291,5 +291,9 @@ def test_an_old_month_s_picture_dates_its_balance_and_the_coming_days(page: Page
     picture, _text = shared(page)
 
     assert picture.misfits == []
-    for words in ("2025年10月31日账上有", "二组机耕道塌方清理", "从2026年10月20日起，记住这几天"):
+    for words in (
+        "2025年10月财务收支当时账上有64.7万元10月31日账上有",
+        "二组机耕道塌方清理",
+        "从2026年10月20日起，记住这几天",
+    ):
         assert words in picture.words

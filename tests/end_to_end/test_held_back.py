@@ -152,7 +152,7 @@ def test_totals_leave_it_out_and_say_so(planted: Planted):
     assert [text for text in year.texts("p") if "3" in text and "待更正" in text]
     for figure in ("84,007.12", "39,934", "476,495.86", "447,634.60", "139,040.89"):
         assert figure not in home.text + item.text + year.text
-    assert "2026年3月" not in [text for text in item.texts("span") if text.endswith("月")]
+    assert "2026年3月" not in item.texts("a")
 
 
 def test_the_next_month_is_compared_with_nothing(planted: Planted):
@@ -161,7 +161,7 @@ def test_the_next_month_is_compared_with_nothing(planted: Planted):
 
 
 def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Planted):
-    lines = [text for text in planted.page("qingshi/finance/index.html").texts("li") if "2026年3月" in text]
+    lines = [text for text in planted.page("qingshi/finance/index.html").texts("li") if "2026年3月 " in text]
     audit = Parsed(planted.audit["index.html"].decode("utf-8"))
     held = {row[0]: row[audit.texts("th").index("待更正")] for row in audit.rows()[:2]}
 

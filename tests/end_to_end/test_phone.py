@@ -228,8 +228,8 @@ def test_a_page_is_read_aloud_in_order_answer_first(phone: Watch):
     page = phone.open("qingshi/finance/2026-09/")
     headings = page.get_by_role("heading").all_inner_texts()
 
-    assert headings[:4] == ["2026年9月 财务收支", "一共支出", "最大的几笔支出", "每一笔"]
-    assert headings[-4:] == ["每一笔", "谁审核的", "有疑问", "这一页有 2 条答复"]
+    assert headings[:4] == ["2026年9月 财务收支", "2026年9月", "每一笔", "最大的几笔支出"]
+    assert headings[-4:] == ["最大的几笔支出", "谁审核的", "有疑问", "这一页有 2 条答复"]
 
 
 def test_things_to_tap_are_as_big_as_a_finger(phone: Watch):

@@ -82,6 +82,12 @@ class Villager:
         """Tap one of the subjects or doors of the village's page."""
         self.tap(self.page.locator(".four, .doors").get_by_role("link", name=name).first)
 
+    def open_article(self, title: str) -> Locator:
+        """Unfold the rules' contents, which loads no page, and tap an article."""
+        self.page.get_by_text("条文目录").tap()
+        self.tap(self.page.get_by_role("link", name=title).first)
+        return self.page.locator(":target > .article")
+
     def read(self, *answers: Locator) -> str:
         """Look for the answers from the top of the screen on, read them, and return them."""
         before, _within = answers[0].evaluate(_TEXT)
@@ -133,7 +139,6 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
 
 def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(villager: Villager):
     villager.open_topic("选举")
-    villager.tap(villager.page.get_by_role("link", name=re.compile("换届选举")).first)
     page = villager.page
     text = villager.read(page.locator(".won p").first, page.get_by_text("至少要").first)
 
@@ -147,10 +152,8 @@ def test_a_reader_finds_what_the_village_s_rules_say_of_weddings_pigs_and_rubbis
     villager: Villager, word: str, rule: str
 ):
     villager.open_topic("村规民约")
-    villager.tap(villager.page.get_by_role("link", name=re.compile(word)).first)
-    article = villager.page.locator("section.article", has=villager.page.locator("h3:target"))
 
-    assert rule in villager.read(article)
+    assert rule in villager.read(villager.open_article(word))
 
 
 def test_a_reader_finds_how_the_road_stands(villager: Villager):
@@ -166,14 +169,13 @@ def test_a_reader_finds_how_the_road_stands(villager: Villager):
 def test_a_reader_finds_that_breaking_a_rule_is_not_fined(villager: Villager):
     villager.is_timed = False
     villager.open_topic("村规民约")
-    villager.tap(villager.page.get_by_role("link", name="怎样遵守"))
 
-    assert "不罚款" in villager.read(villager.page.locator("h3:target + p"))
+    assert "不罚款" in villager.read(villager.open_article("怎样遵守"))
 
 
 def test_a_reader_finds_when_the_term_ends_and_whether_one_may_vote_by_proxy(villager: Villager):
     villager.open_topic("选举")
-    term = villager.page.locator("[data-sentence]").inner_text()
+    term = villager.page.locator("[data-answer]").inner_text()
     villager.tap(villager.page.get_by_role("link", name="能不能委托"))
 
     assert "任期到2031年4月17日" in term
@@ -192,12 +194,12 @@ def test_a_reader_finds_the_large_payments_and_what_may_be_hospitality(villager:
     assert "640.00" in villager.page.locator(".paid a:visible").first.inner_text()
 
 
-def test_a_reader_finds_what_last_year_s_books_have(villager: Villager):
+def test_no_button_promises_a_comparison_that_the_books_do_not_allow(villager: Villager):
     villager.is_timed = False
     villager.open_topic("村里这一年")
-    villager.tap(villager.page.get_by_role("link", name="和上一年比"))
-    text = villager.read(villager.page.locator("#before"))
+    text = villager.page.locator("#before").inner_text()
 
+    assert villager.page.get_by_role("link", name="和上一年比").count() == 0
     assert "不能比" in text and "145,460.59" in text
 
 

@@ -83,11 +83,11 @@ def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager:
 
 @pytest.mark.parametrize("villager", ["no scripts"], indirect=True)
 def test_each_payment_for_the_road_is_two_taps_away(villager: Villager):
-    villager.tap(villager.page.get_by_role("link", name=re.compile("^看每一笔")))
+    villager.tap(villager.page.get_by_role("link", name=re.compile("看每一笔$")))
     paid = villager.page.locator("tr", has_text="三组道路硬化第二次付款").inner_text()
 
     assert villager.taps == 1
-    assert "12,000.00" in paid and "2026-09-18" in paid
+    assert "12,000.00" in paid and "2026年9月18日" in paid
 
 
 def test_one_s_own_subsidy_by_scheme_period_and_group_is_three_taps_away(villager: Villager):

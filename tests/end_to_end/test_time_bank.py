@@ -56,7 +56,7 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
         "支取（小时）",
         "结余（小时）",
     ]
-    assert found.rows()[2] == ["V017", "S-2026-0012", "2026-07-03", "陪诊", "2.5", "", "14.5"]
+    assert found.rows()[2] == ["V017", "S-2026-0012", "2026年7月3日", "陪诊", "2.5", "", "14.5"]
     assert len(found.rows()) == 6
 
 

@@ -6,6 +6,7 @@ import csv
 import io
 import unicodedata
 from collections.abc import Iterator
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
@@ -13,6 +14,7 @@ import pypdf
 import pytest
 from playwright.sync_api import Browser, Page
 
+from generator._internal.site.parts.number_text import day
 from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
 from tests.support.web import served_below
 
@@ -70,7 +72,9 @@ def test_a_ledger_is_printed_with_every_column_of_every_row(desk: Page, address:
     rows = list(csv.DictReader(file.read_text(encoding="utf-8").splitlines()))
     assert [row["序号"] for row in rows if f"{Decimal(row['结余']):,.2f}" not in text] == []
     assert [row["序号"] for row in rows if as_read("".join(row["备注"].split())) not in text] == []
-    assert [row["序号"] for row in rows if f"{row['序号']}{row['日期']}" not in text] == []
+    assert [
+        row["序号"] for row in rows if f"{row['序号']}{day(date.fromisoformat(row['日期']))}" not in text
+    ] == []
 
 
 def test_paper_has_the_address_and_the_hash_and_nothing_to_tap(desk: Page, address: str):
