@@ -133,7 +133,7 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
     page = villager.page
     text = villager.read(page.locator("[data-sentence]").first, page.locator(".say").first)
 
-    for told in ("121", "69,811.50 元", "要查自己家的一份，请本人到服务窗口查询"):
+    for told in ("121", "69,811.50 元", "要查自己家的，请本人到服务窗口"):
         assert told in text
 
 

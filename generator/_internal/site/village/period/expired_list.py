@@ -40,7 +40,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
 
 def lookup_sentence() -> str:
     """Return how a household learns of its own entry once names are not shown."""
-    return _("要查自己家的一份，请本人到服务窗口查询。")
+    return _("要查自己家的，请本人到服务窗口。")
 
 
 def until_notice(village_data: VillageData, resource: Resource) -> Markup:
