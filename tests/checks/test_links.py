@@ -54,6 +54,13 @@ def test_a_thing_is_stated_or_the_only_one_that_fits(tmp_path, entry, things, is
     assert ([str(one.ref) for one in link.things], "things" in link.guessed) == (things, is_guessed)
 
 
+@pytest.mark.parametrize("month", ["Jun-26", "2026/6/1"])
+def test_a_meeting_and_a_month_outlast_a_spreadsheet_that_took_them_for_dates(tmp_path, month):
+    (entry,) = july(tmp_path, f"付款,工程建设,,200,,,,2026/3/28,{month}").entries
+
+    assert (entry.row.role("meeting"), entry.row.role("for_period")) == ("2026-03-28", "2026-06")
+
+
 def test_words_give_a_nature_only_where_no_field_speaks(tmp_path):
     books = july(
         tmp_path,

@@ -151,7 +151,7 @@ def spell(text: str, field: Field, factor: Decimal | None = None) -> str:
         label = normalise_label(text)
         return next((word for word in field.constraints["enum"] if normalise_label(word) == label), text)
     if field.type == "string" and _TURNED.fullmatch(text):
-        is_month = _MONTH.fullmatch(field.example) is not None
+        is_month = field.role == "for_period" or _MONTH.fullmatch(field.example) is not None
         return text if holds_numbers(field) and not is_month else spell_period(text, is_month=is_month)
     try:
         answer = read_cell(text_cell(text), field, _OPTIONS, factor)
