@@ -259,3 +259,24 @@ def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address:
     attached = page.locator(".list li", has_text="票据 1 张").all_inner_texts()
     assert [text.split(" · ")[1] for text in attached] == ["修水渠", "买墨"]
     assert watched.complaints == []
+
+
+def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, address: str, tmp_path: Path):
+    sheet = tmp_path / "十月账.csv"
+    sheet.write_bytes(SHEET)
+    page = browser.new_page()
+    page.goto(address)
+    with page.expect_navigation():
+        page.set_input_files("#files", str(sheet))
+    work = page.url
+
+    page.fill('[name="cell.H4"]', "3000")
+    page.locator("summary", has_text="这张表是").click()
+    with page.expect_navigation():
+        page.locator('form[action$="/place"] button').click()
+    page.select_option('[name="cell.G5"]', "维修养护")
+    with page.expect_navigation():
+        page.locator('a[href="/"]').first.click()
+
+    page.goto(work)
+    assert page.locator(".verdict").inner_text() == "都对上了，可以往下走"

@@ -219,3 +219,49 @@ def test_the_meeting_that_was_picked_with_a_project_holds_for_its_next_payment(r
     )
 
     assert [cells(one, "关联") + cells(one, "决议") for one in months] == [["项目 2026-01", "2026-06-26"]] * 3
+
+
+@pytest.mark.parametrize(
+    ("row", "category"),
+    [
+        ("付第二笔进度款,,9000,,项目 2026-01", "工程建设"),
+        ("付修路尾款,,9000,,项目 2026-01", "工程建设"),
+        ("付修路尾款,,9000,维修养护,项目 2026-01", "维修养护"),
+        ("付修路借款利息,,900,,项目 2026-01", "利息"),
+        ("收茶园流转费,9000,,,合同 2026-01", "租赁收入"),
+    ],
+)
+def test_a_link_decides_a_category_that_nobody_stated(root: Path, row: str, category: str):
+    add_road_and_lease(root)
+
+    table = hand_in(root, 7, row, more=",类别,关联")
+
+    assert (cells(table, "类别"), facts(table, "sheet-category-unsure", "value")) == ([category], [])
+
+
+def test_a_link_leaves_a_published_category(root: Path):
+    add_road_and_lease(root)
+    hand_in(root, 7, "付修路尾款,,9000")
+
+    table = hand_in(root, 7, "付修路尾款,,9000", said=("关联", "付修路尾款", "项目 2026-01"))
+
+    assert cells(table, "关联") + cells(table, "类别") == ["项目 2026-01", "维修养护"]
+
+
+def test_the_project_of_last_month_is_proposed_for_other_words_but_not_written(root: Path):
+    add_road_and_lease(root)
+    hand_in(root, 7, "付首期款,,9000", said=("关联", "付首期款", "项目 2026-01"))
+
+    table = hand_in(root, 8, "付尾款,,8000")
+
+    assert [one.name for one in table.links[0].choices if one.is_remembered] == ["项目 2026-01"]
+    assert cells(table, "关联") == [""]
+
+
+def add_road_and_lease(root: Path) -> None:
+    village = next(root.glob("content/*/xi"))
+    (village / "projects").mkdir()
+    (village / "projects/2026.csv").write_text(f"{ROAD}2026-02,村集体,凉亭,7000.00,自筹,施工中\n", "utf-8")
+    (village / "contracts/2026.csv").write_text(
+        "合同号,主体,标的,承包方,年租金,合同类型\n2026-01,村集体,后山茶园,茶厂,9000.00,租赁\n", "utf-8"
+    )

@@ -24,7 +24,7 @@ from generator._internal.importer.prove.check_tables import check_tables, sound_
 from generator._internal.importer.prove.given_figures import compare_given
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.prove.prove_reading import with_doubts
-from generator._internal.importer.prove.prove_table import prove_table
+from generator._internal.importer.prove.prove_table import prove_table, with_guesses_of
 from generator._internal.importer.prove.verdict import GivenFigure, TableVerdict
 from generator._internal.importer.read.balance_formulas import with_balance_formulas
 from generator._internal.importer.read.cell_edits import with_edits
@@ -225,6 +225,7 @@ def import_tables(
             continue
         proved, verdict = prove_table(with_doubts(draft, pictures, report.skipped), closings)
         proved, kept_findings, links = linked(file, proved)
+        verdict = with_guesses_of(verdict, proved)
         if table := _add_table(file, proved, verdict, config, options, report, as_of, kept_findings):
             table.links = links
             table.findings += offer_findings(proved, links if options.links is None else ())

@@ -65,14 +65,17 @@ def test_one_answer_at_upload_settles_the_project_and_its_meeting(clerk: Clerk, 
         "项目号,主体,项目,预算,资金来源,进度\n2026-09,村集体,九组道路硬化,90000.00,自筹,施工中\n", "utf-8"
     )
     git(county, "commit", "--quiet", "--all", "--message=工程")
-    book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n2026-10-11,付九组道路硬化工程款,,8800"
+    book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n2026-10-11,付第二笔进度款,,8800"
     work = work_of(clerk.put_in("账.csv", book.encode()))
     page = clerk.get(f"{work}?ask=1")
     picked = {"link": "3.0 项目 2026-09", "meeting": "3.0 决议 2026-07-28"}
     assert all(f'<select name="{name}"' in page.html for name in picked)
+    assert '<option value="3.0 项目 2026-09" selected>' in page.html
 
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "act": "yes"}
     clerk.post(f"{work}/links", form | picked)
+
+    assert "算哪一类" not in clerk.get(f"{work}?ask=1").text
 
     (table,) = clerk.context.read(clerk.context.uploads.load(work[-16:])).tables
     assert [table.draft.records[-1].cells[name] for name in ("关联", "决议")] == [

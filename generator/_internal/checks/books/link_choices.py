@@ -28,6 +28,7 @@ class LinkChoice(NamedTuple):
     title: str
     is_likely: bool = False
     has_meeting: bool = False
+    is_remembered: bool = False
 
     @property
     def name(self) -> str:

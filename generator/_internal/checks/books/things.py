@@ -31,6 +31,7 @@ _BOOKED_AS: dict[tuple[str, bool], tuple[str, ...]] = {
     ("land_compensation", False): (Nature.PASSED_ON,),
     ("distribution", False): ("分红", "福利慰问"),
 }
+_RENT_OF = {"租赁": "租赁收入", "耕地承包": "发包收入", "草地承包": "发包收入", "林地承包": "发包收入"}
 _PARTIES = ("承包方", "施工单位", "对方")
 _SUMS = ("年租金", "已收", "合同价", "结算价", "已付", "收到", "分配到户", "本期增加", "本期减少", "成员分配")
 
@@ -62,6 +63,11 @@ class Thing:
     def sums(self) -> frozenset[Decimal]:
         """Return the amounts that its rows state, of which one entry may be the whole."""
         return frozenset(filter(None, (row.number(column) for row in self.rows for column in _SUMS)))
+
+    @property
+    def category(self) -> str:
+        """Return the category of a project's payments or of a contract's rent; "" if its row tells none."""
+        return _WORKS[0] if self.item == "projects" else _RENT_OF.get(self.row.text("合同类型"), "")
 
     def years_from(self, day: date) -> int:
         """Return how many years ``day`` lies outside those of its tables."""

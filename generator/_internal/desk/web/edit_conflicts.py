@@ -13,6 +13,7 @@ from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response
 
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.typed_cells import with_typed_cells
 from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload
 from generator._internal.desk.web.views.row_choices import answer_titles
 from generator._internal.importer.cell_findings import HIDDEN
@@ -47,6 +48,8 @@ def apply_edit(context: AppContext, key: str, edit: Edit, next_url: str) -> Resp
     upload, form = context.uploads.load(key), _form_of(context)
     while True:
         changed = edit(upload, form)
+        if "with_cells" in form:
+            changed = with_typed_cells(context, upload, changed, form)
         if _have_same_content(changed, upload):
             return redirect(next_url)
         if form.get("version", "") != str(upload.version):

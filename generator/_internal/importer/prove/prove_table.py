@@ -57,6 +57,12 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     )
 
 
+def with_guesses_of(verdict: TableVerdict, draft: ParsedTable) -> TableVerdict:
+    """Return ``verdict`` with the guessed categories that ``draft`` has now."""
+    sides = ledger_sides(draft.item)
+    return replace(verdict, guessed=_guessed_sums(draft, sides)) if verdict.guessed and sides else verdict
+
+
 def _guessed_sums(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str, Decimal], ...]:
     kind, sums = draft.item.schema.name_of("category") or "", defaultdict[str, Decimal](Decimal)
     for record in draft.records:

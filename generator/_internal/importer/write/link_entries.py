@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from generator._internal.checks.books.citations import read_refs
+from generator._internal.checks.books.citations import bracketed_refs, read_refs
 from generator._internal.checks.books.link_choices import MEETING, LinkChoice, is_worth_asking, link_choices
+from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.things import things_of
@@ -109,7 +110,7 @@ class LinkQuestions:
         """Return the ledger with the accepted links, and all offers, answered or not."""
         records, offers, asked = list(self.draft.records), [], 0
         learnt: dict[tuple[str, str], str] = {}
-        entries = (one for one in self.books.entries if one.row.resource.stem == self.draft.stem)
+        entries = [one for one in self.books.entries if one.row.resource.stem == self.draft.stem]
         for entry in sorted(entries, key=lambda one: -one.amount):
             at = entry.row.index
             kept = list(self._kept(entry))
@@ -117,7 +118,7 @@ class LinkQuestions:
                 offers.append(offer.answered(self._answer(offer), is_earlier=True))
                 if not offers[-1].is_accepted:
                     records[at] = self._without(records[at], offer.choice)
-            if not (choices := self._choices(entry)):
+            if not (choices := self._recalled(entry, self._choices(entry))):
                 continue
             answered = list(self._answered(entry, choices, learnt))
             is_known = kept or (answered and answered[0].is_earlier)
@@ -131,7 +132,45 @@ class LinkQuestions:
         for key, answer in learnt.items():
             self.remembered.learn(*key, answer)
         offers.sort(key=lambda offer: offer.record.row)
-        return replace(self.draft, records=tuple(records)), tuple(offers)
+        return self._categorised(entries, records), tuple(offers)
+
+    def _categorised(self, entries: Sequence[LedgerEntry], records: list[Record]) -> ParsedTable:
+        """Return the ledger of ``records``, in which a link decides a category that nobody has stated."""
+        column, decided = self._column("category"), set()
+        for entry in entries:
+            record = records[entry.row.index]
+            cell = record.cells.get(self._column("link"))
+            refs = read_refs(cell) if cell else bracketed_refs(record.cells[self._column("lead")])
+            if not (refs and column in record.left_to_link) or self._is_published(record):
+                continue
+            things = things_of(self.books).meant(refs, entry.day)
+            category = agreed(one.category for one in things if one.is_booked_as(entry, entry.category))
+            if category in self.draft.item.suggested.get("income" if entry.is_income else "expense", ()):
+                cells = {**record.cells, column: category}
+                records[entry.row.index] = replace(record, cells=cells, inferred=record.inferred - {column})
+                decided.add((record.file, record.sheet, record.row + 1, entry.category))
+        findings = (
+            one
+            for one in self.draft.findings
+            if one.finding.code != "sheet-category-unsure"
+            or (
+                one.file or one.finding.place.file,
+                one.sheet,
+                one.finding.place.line,
+                one.finding.facts["value"],
+            )
+            not in decided
+        )
+        return replace(self.draft, records=tuple(records), findings=tuple(findings))
+
+    def _recalled(self, entry: LedgerEntry, choices: tuple[LinkChoice, ...]) -> tuple[LinkChoice, ...]:
+        """Mark the thing that she picked in an earlier month, if no other fits better, and its meeting."""
+        picked = self.remembered.saved.get(_TOPICS["link"], {}).values()
+        evidence = links_of(self.books)[entry].evidence
+        best = max(evidence.values(), default=0)
+        name = agreed(str(one.ref) for one in evidence if evidence[one] == best and str(one.ref) in picked)
+        names = (name, self.remembered.answer(MEETING, name))
+        return tuple(one._replace(is_remembered=one.name in names) for one in choices)
 
     def _answered(
         self, entry: LedgerEntry, choices: Sequence[LinkChoice], learnt: dict[tuple[str, str], str]

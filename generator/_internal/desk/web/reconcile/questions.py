@@ -67,6 +67,7 @@ class AskedEntry:
     column: str
     category: str
     categories: tuple[str, ...]
+    is_income: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,11 +150,19 @@ def _about_tables(
             yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
             continue
         largest = _largest_guesses(upload, table)
+        # The link may decide the category, so it is asked first.
+        awaiting = {
+            _place(offer.record)
+            for offer in table.links
+            if offer.is_accepted is None
+            and offer.record.left_to_link
+            and any(one.role == "link" for one in offer.choices)
+        }
         for record, summary in unsure_categories(tab, table) if table.state != ImportState.SAME else ():
             # The answer is stored under the wording in the sheet, which a masked summary no longer has.
             is_masked = upload.masks_names and "某某" in summary
             if (
-                (Topic.CATEGORY, _place(record)) in largest
+                _place(record) in largest - awaiting
                 and wording_of(summary)
                 and not is_masked
                 and not hides(summary)
@@ -163,7 +172,7 @@ def _about_tables(
                 yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
         for offer in table.links:
             record = offer.record
-            is_open = offer.is_accepted is None and (Topic.LINK, _place(record)) in largest
+            is_open = offer.is_accepted is None and _place(record) in largest
             if is_open and (record.file, record.sheet) == (tab.file, tab.sheet):
                 summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
@@ -175,8 +184,8 @@ def _place(record: Record) -> tuple[str, str, int]:
     return record.file, record.sheet, record.row + 1
 
 
-def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[Topic, tuple[str, str, int]]]:
-    """Return the few guesses of a month that are worth a question; those already answered count too."""
+def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str, int]]:
+    """Return the few rows of a month that are worth a question; those already answered count too."""
     category, lead = (table.draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
     answered = {text for column, text in upload.values if column == category}
     unsure = {
@@ -184,15 +193,18 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[Topic, t
         for one in table.findings
         if one.finding.code == UNSURE_CATEGORY
     }
-    linked = {_place(offer.record): offer.record for offer in table.links if not offer.is_earlier}
-    guesses = [(Topic.LINK, record) for record in linked.values()]
-    guesses += (
-        (Topic.CATEGORY, record)
+    offers = [offer for offer in table.links if not offer.is_earlier]
+    linked = {_place(offer.record) for offer in offers}
+    recalled = {_place(offer.record) for offer in offers if any(one.is_remembered for one in offer.choices)}
+    guesses = [
+        record
         for record in table.draft.records
-        if _place(record) in unsure or record.cells.get(lead) in answered
-    )
-    guesses.sort(key=lambda guess: -abs(_entry(table, guess[1], "").amount))
-    return {(topic, _place(record)) for topic, record in guesses[:MOST_QUESTIONS]}
+        if _place(record) in unsure or _place(record) in linked or record.cells.get(lead) in answered
+    ]
+    guesses.sort(key=lambda record: -abs(_entry(table, record, "").amount))
+    # Confirming last month's choice must not crowd out a new question.
+    new = [place for place in map(_place, guesses) if place not in recalled]
+    return recalled.union(new[:MOST_QUESTIONS])
 
 
 def _likely_category(tab: Tab, record: Record) -> str:
@@ -224,4 +236,6 @@ def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
     income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item) or ("", ""))
     column = item.schema.name_of("category") or ""
     categories = tuple(item.suggested.get("income" if income else "expense", ()))
-    return AskedEntry(summary, income or expense, column, record.cells.get(column, ""), categories)
+    return AskedEntry(
+        summary, income or expense, column, record.cells.get(column, ""), categories, income > 0
+    )

@@ -8,11 +8,11 @@ from decimal import Decimal
 from flask import render_template, request
 
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
 from generator._internal.desk.web.reconcile.questions import Question, Topic, questions_of
 from generator._internal.desk.web.reconcile.row_kinds import grid_layout, row_answers
+from generator._internal.desk.web.typed_cells import recalculated_grid
 from generator._internal.desk.web.views.choices import item_choices, village_choices
 from generator._internal.desk.web.views.disposition_view import dispositions_of, marks_of
 from generator._internal.desk.web.views.following_view import OtherTableNotice, upload_notices
@@ -30,10 +30,8 @@ from generator._internal.desk.web.views.upload_view import (
     recognised_tables,
     tabs_of,
 )
-from generator._internal.formats.cells.grid import Grid
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import money
-from generator._internal.importer.read.cell_edits import with_following
 from generator._internal.importer.recognise.identity.sheet_wording import CONFIRMATION
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.whole_lists import DROPPING, ONLY_ONCE
@@ -103,17 +101,6 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
         money=money,
         **_grid_values(context, imported, tab, tables, question),
     )
-
-
-def recalculated_grid(imported: ImportedUpload, file: str, name: str) -> Grid:
-    """Return a sheet with the results that its formulas have after the edits; raises BadFormError."""
-    workbook = imported.report.workbooks.get(file)
-    edits = {key[1:]: text for key, text in imported.upload.edits.items() if key[0] == file}
-    grids = with_following(workbook, edits).grids if workbook else ()
-    grid = next((entry for entry in grids if entry.name == name), None)
-    if grid is None:
-        raise BadFormError(_("没有这个工作表。请回到首页，从单子里进入。"))
-    return grid
 
 
 def _number(name: str) -> int:

@@ -14,14 +14,14 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
-from generator._internal.desk.web.form_input import CELL_LIMIT, BadFormError, parse_table_hints, text_field
-from generator._internal.desk.web.reconcile.sheet_page import recalculated_grid, sheet_page
+from generator._internal.desk.web.form_input import BadFormError, parse_table_hints, text_field
+from generator._internal.desk.web.reconcile.sheet_page import sheet_page
 from generator._internal.desk.web.routes.answer_routes import next_url
 from generator._internal.desk.web.routes.document_routes import document_page
 from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.rows.take_up import put_back
+from generator._internal.desk.web.typed_cells import with_typed_cells
 from generator._internal.desk.web.uploads import Upload
-from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.importer.excel_output.annotated_workbook import marked_copy
 from generator._internal.messages import _
 
@@ -42,36 +42,9 @@ def show(key: str) -> str:
 def edit_cells(key: str) -> AnyResponse:
     """Store cell edits, or revert one."""
     context = current_context()
-    file, name = request.form.get("file", ""), request.form.get("sheet", "")
-    grid = recalculated_grid(context.read(context.uploads.load(key)), file, name)
     return apply_edit(
-        context, key, lambda upload, form: _with_cell_edits(upload, form, grid, file, name), next_url(key)
+        context, key, lambda upload, form: with_typed_cells(context, upload, upload, form), next_url(key)
     )
-
-
-def _with_cell_edits(upload: Upload, form: Form, grid: Grid, file: str, name: str) -> Upload:
-    edits = dict(upload.edits)
-    reverted = form.get("revert", "")
-    cleared = form.get("clear", "")
-    for field, typed in form.items():
-        kind, _dot, cell = field.partition(".")
-        position = parse_cell_name(cell)
-        if kind != "cell" or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
-            continue
-        text = typed.replace("\r", " ").replace("\n", " ").replace("\0", " ")
-        if len(text) > CELL_LIMIT:
-            raise BadFormError(
-                _("{cell} 写得太长了，不超过 {limit} 个字。").format(cell=cell, limit=CELL_LIMIT)
-            )
-        if text == form.get(f"was.{cell}", ""):
-            continue
-        edits[file, name, cell] = text
-        if text == grid.rows[position[0]][position[1]].text:
-            del edits[file, name, cell]
-    if parse_cell_name(cleared) is not None:
-        edits[file, name, cleared] = ""
-    edits.pop((file, name, reverted), None)
-    return replace(upload, edits=edits)
 
 
 @sheet.post("/works/<key>/place")

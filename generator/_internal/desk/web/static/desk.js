@@ -137,6 +137,37 @@
     if (!cell || !cell.id || cell.classList.contains("open") || event.target.closest("button, a")) return;
     open(cell);
   });
+  // What is typed and not saved goes along with any answer, and is saved before any link is followed.
+  function typed() {
+    return Array.from(grid.querySelectorAll("[name^='cell.']")).filter(function (input) {
+      return input.value !== grid.elements[input.name.replace("cell", "was")].value;
+    });
+  }
+  document.addEventListener("submit", function (event) {
+    var form = event.target;
+    if (form === grid || !form.elements.version) return;
+    function carry(name, value) {
+      form.append(Object.assign(document.createElement("input"), { type: "hidden", className: "carried", name: name, value: value }));
+    }
+    form.querySelectorAll(".carried").forEach(function (old) { old.remove(); });
+    typed().forEach(function (input, index) {
+      var was = grid.elements[input.name.replace("cell", "was")];
+      if (!index) carry("with_cells", "1");
+      carry(input.name, input.value); carry(was.name, was.value);
+    });
+  });
+  document.addEventListener("click", function (event) {
+    var link = event.target.closest("a[href]");
+    if (!link || !typed().length) return;
+    var isHere = link.pathname + link.search === window.location.pathname + window.location.search;
+    if ((isHere && link.hash) || link.target || link.pathname.includes("/marked/") || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    // If saving fails, the form itself is sent, so that its page says why.
+    window.fetch(grid.action, { method: "POST", body: new URLSearchParams(new FormData(grid)), redirect: "manual" }).then(function (answer) {
+      if (answer.type === "opaqueredirect") window.location.assign(link.href);
+      else save.click();
+    }, function () { save.click(); });
+  });
   function open(cell) {
     var kept = cell.querySelector(".was"), shown = cell.querySelector("[data-text]");
     var text = "hidden" in cell.dataset ? "" : (shown || cell).textContent.trim();

@@ -196,6 +196,8 @@ class _CategoryChooser:
             return str(known), True
         if (stated := self._stated_nature(category_text, side)) and not span:
             return stated, True
+        if not (span or category_text or self.likely_nature(record, side)):
+            record.left_to_link.add(self._category)
         # A nature takes money out of the public totals, so words of the summary only propose it.
         keywords = {kind: words for kind, words in keywords.items() if kind not in self._item.natures}
         summary = without_names(summary, keywords) if side == "expense" else summary

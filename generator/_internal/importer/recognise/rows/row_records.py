@@ -58,6 +58,7 @@ class Record:
     has_balance: bool = False
     inferred: set[str] = field(default_factory=set)
     parties: Mapping[int, str] = field(default_factory=dict)
+    left_to_link: set[str] = field(default_factory=set)  # inferred from the summary alone
 
 
 @dataclass(frozen=True, slots=True)
