@@ -92,3 +92,15 @@ def test_a_published_entry_takes_both_at_once_and_an_empty_form_takes_nothing_ba
 
     lines = (county / "content_private/qingxi/qingshi/links.csv").read_text("utf-8").splitlines()
     assert "项目 2026-02,2026-07-28" in lines[-1]
+
+
+def test_only_an_income_is_told_how_to_book_a_refund(clerk: Clerk):
+    book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n"
+    book += "2026-10-02,文汇店,260,\n2026-10-03,杂项,,90"
+    work = work_of(clerk.put_in("账.csv", book.encode()))
+
+    income, expense = (clerk.get(f"{work}?ask={number}").text for number in (1, 2))
+
+    assert "在支出里写 -260.00" in income
+    assert "「杂项」算哪一类" in expense
+    assert "退回来" not in expense
