@@ -42,6 +42,13 @@ disclosure:
       heading: 按月、按年领的报酬
       figure: "发放金额:sum"
       lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
+    yearly:
+      question: 按月领报酬的，一年是多少钱？
+      asked: [干部一年拿多少钱, 干部一年工资多少]
+      where: {计算单位: [月]}
+      say: "按月领的报酬，每人每月 {标准:range}。"
+      also:
+        - {rows: each, where: {计算单位: [月]}, say: "{岗位}每人每月 {标准}，照这个标准一年是 {标准:yearly}。"}
     post:
       question: "{岗位}拿多少钱？"
       asked: ["{岗位}一个月拿多少钱", "{岗位}一年拿多少钱", "{岗位}一年多少钱", "{岗位}的工资多少钱", "{岗位}一个月工资多少钱", "{岗位}一年工资多少钱", "{岗位}一个月多少钱", "{岗位}一个月开多少工资"]

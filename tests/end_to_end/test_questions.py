@@ -25,18 +25,6 @@ ROWS = [
 ]
 QUESTIONS = [(question, folders.split()) for question, folders, cards in ROWS if folders or not cards]
 CARDS = {question: [] if cards == "-" else cards.split("|") for question, _folders, cards in ROWS if cards}
-# These get a true card on their subject that does not tell just what they ask.
-BESIDE_THE_POINT = {
-    "积分能换啥东西",
-    "别人欠谁的钱",
-    "今年纯收入多少",
-    "村里有多少耕地",
-    "村里有多少亩林子",
-    "选举哪天",
-    "哪个村按时",
-    "村口那个门面还租不租，咋报名",
-    "门面租金多少",
-}
 REPLIES = """questions => questions.map(question => {
   const input = document.querySelector("#search-text");
   input.value = question;
@@ -107,7 +95,7 @@ def test_no_question_that_the_records_cannot_answer_gets_a_computed_answer(villa
 def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(village: Page):
     found = {question: reply["cards"] for question, reply in replies(village, list(CARDS)).items()}
 
-    assert {key: found[key] for key in CARDS.keys() - BESIDE_THE_POINT if found[key] != CARDS[key]} == {}
+    assert {key: found[key] for key in CARDS if found[key] != CARDS[key]} == {}
 
 
 @pytest.mark.parametrize(
@@ -122,6 +110,15 @@ def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(vill
         ("村里在外头还欠着账不", "137,800"),
         ("有多少人去投了票", "702"),
         ("公益林的钱啥时候打卡", "11"),
+        ("我七十了能领啥钱", "满80岁才能领"),
+        ("我腿脚不好能让儿子替我投吗", "可以委托投票"),
+        ("鱼塘包出去收了多少钱", "33,600"),
+        ("跟邻居吵架了找谁", "群众工作窗口"),
+        ("办酒席最多摆几桌", "少办酒席"),
+        ("谁没选上", "乙氏石岩、丁氏平川"),
+        ("废票有多少", "废票12张"),
+        ("投票率多少", f"{702 / 812:.2%}"),
+        ("补贴公示到哪天", "公示到2026年10月"),
     ],
 )
 def test_a_question_in_other_words_is_answered_without_a_tap(village: Page, question: str, words: str):
@@ -135,6 +132,25 @@ def test_the_figure_is_the_rate_for_the_age_that_was_named(village: Page, questi
     ask(village, question)
 
     assert re.findall(r"\d+", village.locator("[data-answer] .big").inner_text()) == [rate]
+
+
+def test_who_won_a_later_round_is_not_among_the_losers(village: Page):
+    ask(village, "谁没选上")
+
+    assert "己氏秧田" not in village.locator("[data-sentence]").inner_text()
+
+
+def test_who_would_rent_a_shop_reads_which_comes_free_and_is_shown_the_notice(village: Page):
+    ask(village, "村口那个门面还租不租，咋报名")
+
+    assert "公开招租" in village.locator("[data-answer]", has_text="3 号门面").inner_text()
+    assert village.locator("article a[href*='notice/2026-10-12--bidding']").first.is_visible()
+
+
+def test_what_was_found_stands_above_the_telephone(village: Page):
+    ask(village, "医保一年交多少钱")
+
+    assert village.locator("[data-search-hits] ~ [data-search-whom]").is_visible()
 
 
 def test_replaced_rules_are_marked_and_are_no_answer(village: Page):
@@ -476,6 +492,12 @@ def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_o
         ("欠清溪信用社多少", "[data-answer]", "备注：每年 11 月底前还 20000 元"),
         ("村里欠了多少钱", "[data-line]", "备注：每年 11 月底前还 20000 元"),
         ("五组集体果园包给谁了", "[data-answer]", "备注：每年 11 月和 3 月各收一半"),
+        ("村里有多少耕地", "[data-answer] .big", "36.40"),
+        ("村里有多少亩林子", "[data-answer] .big", "1,302"),
+        ("选举哪天", "[data-answer]", "2026年4月18日"),
+        ("补贴啥时候到账", "[data-answer]", "每季度末发到本人账户"),
+        ("村干部一年拿多少工资", "[data-answer]", "28,800 元"),
+        ("垃圾往哪儿倒", "[data-answer], [data-search-hits]", "两类投放"),
         ("特困几户", "[data-answer]", "另有低保 5 户"),
         ("欠清溪文印店多少", "[data-search-hits] li", "期末余额 0 元"),
         ("果园欠不欠钱", "[data-search-hits]", "尚欠 8,400 元"),

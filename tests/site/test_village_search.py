@@ -107,7 +107,7 @@ def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(co
     assert PASSING not in found
     assert "subsidy/" in found
     answers = json.loads(file_at(site, "search/answers.json"))
-    assert [answer["until"] for answer in answers if "高龄津贴" in answer["sentence"]] == ["2026-10-29"]
+    assert {answer["until"] for answer in answers if "高龄津贴" in answer["sentence"]} == {"2026-10-29"}
 
 
 def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCounty):

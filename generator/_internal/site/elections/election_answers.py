@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from generator._internal.checks.elections.ballots import Row
 from generator._internal.checks.elections.quorum import BY_ELECTION
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.site.answers.answer import Answer
@@ -19,6 +20,7 @@ from generator._internal.site.elections.office_holders import (
     winners_of,
 )
 from generator._internal.site.parts.number_text import day, qualified
+from generator._internal.site.village.period.election_result import percent
 from generator._internal.site.village_data import VillageData
 
 ELECTED = "elected"
@@ -37,6 +39,9 @@ ASKED = {
         "下回什么时候选",
     ),
     "day": ("上次选举是哪天", "什么时候选的", "选举哪天投的票"),
+    "lost": ("谁落选了",),
+    "rate": ("投票率多高",),
+    "invalid": ("废票有几张", "选举有多少废票"),
     "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
     "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
 }
@@ -157,20 +162,45 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     whole = team_after(votes)
     term = [_term(village_data, whole)] if whole.term_end else []
     if term:
-        yield answer("term", _("这一届任期到哪天？"), whole, *term)
+        yield answer("term", _("这一届任期到哪天？"), whole, *term, *map(_round, whole.votes[0].rounds))
     for row in whole.offices.get(HEAD, [])[:1]:
         won = _("{name}当选{post}").format(name=row["candidate"], post=post_name(HEAD))
         won = _("，").join((_dated_kind(row["vote"]), won))
         yield answer("head", _("谁是主任（据选举结果）？"), whole, won, *term)
     last = winners_of(votes[-1])
-    days = [_on(day(row["date"]), row["round"]) for row in votes[-1].rounds]
+    days = [_round(row) for row in votes[-1].rounds]
     yield answer(
         "day", _("最近一次投票是哪天？"), last, _("，").join(days) if days[1:] else occasion_of(last)
     )
+    for vote in [one for one in votes if one.candidates][-1:]:
+        for name, question, said in _counts(vote):
+            if said:
+                yield answer(name, question, winners_of(vote), _("；").join(said))
     for vote in [one for one in votes if one.head.get("kind") == BY_ELECTION][-1:]:
         yield answer("by_election", _("补选谁当选了？"), winners_of(vote))
     for vote in [one for one in votes if one.recalls][-1:]:
         yield answer("recall", _("罢免通过了没有？"), winners_of(vote))
+
+
+def _counts(vote: Vote) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield name, question and clauses of the answers on who won no round, turnout and spoilt ballots."""
+    won = {row["candidate"] for row in winners_of(vote).holders}
+    lost = _("、").join(dict.fromkeys(r["candidate"] for r in vote.candidates if r["candidate"] not in won))
+    sentence = _("{vote}，未当选的是{names}").format(vote=_dated_kind(vote), names=lost)
+    yield "lost", _("谁没选上？"), [sentence] if lost else []
+    rates, spoilt = [], []
+    for row in vote.rounds:
+        if row["voted"] and row["registered"]:
+            rate = percent(row["voted"], row["registered"])
+            rates.append(_("{vote}，投票率{rate}%").format(vote=_round(row), rate=rate))
+        if row.get("invalid") is not None:
+            spoilt.append(_("{vote}，废票{count}张").format(vote=_round(row), count=row["invalid"]))
+    yield "rate", _("投票率是多少？"), rates
+    yield "invalid", _("有多少废票？"), spoilt
+
+
+def _round(row: Row) -> str:
+    return _on(day(row["date"]), row["round"])
 
 
 def _tallies(team: Team) -> Iterator[str]:

@@ -9,6 +9,7 @@ from decimal import Decimal
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import LEDGER_ANSWERS, TIMES
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import Resource
 from generator._internal.model.site import ANSWERS, File
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.documents import changes_of
@@ -32,6 +33,7 @@ from generator._internal.site.search.search_text import names_officials
 from generator._internal.site.search.village_search import compact, search_url, township_path
 from generator._internal.site.search.word_answers import (
     ANY_OFFICE,
+    ASKED_OF_DISPLAY,
     ASKED_OF_HOURS,
     ASKED_OF_HOUSEHOLDS,
     ASKED_OF_PHONES,
@@ -54,7 +56,7 @@ _KEYS = (
 def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
     entries = [_entry(village_data, answer, until) for answer, until in _searchable(village_data)]
-    entries += (*_households(village_data), *_telephones(village_data))
+    entries += (*_households(village_data), *_telephones(village_data), *_last_days(village_data))
     return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
 
 
@@ -79,6 +81,26 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
         }
 
 
+def _last_days(village_data: VillageData) -> Iterator[dict[str, object]]:
+    """Yield an entry on the last day of each list on display."""
+    for resource, until in _displayed(village_data):
+        if resource.path in village_data.tables:
+            names = dict.fromkeys((resource.subject, resource.item.title, ""))
+            yield {
+                "end": resource.period.end.isoformat(),
+                "until": until.isoformat(),
+                "url": village_data.item_url(resource.item.name).removeprefix(village_data.url),
+                "asked": (
+                    _("名单公示到哪天？"),
+                    *(name + ASKED_OF_DISPLAY for name in names),
+                ),
+                "sentence": _("「{title}」的名单公示到{day}。").format(
+                    title=resource.subject, day=day(until)
+                ),
+                "source": village_data.once(source_of, resource),
+            }
+
+
 def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
     """Yield the entry on the number of households, which is in no item but in village.yaml."""
     village = village_data.village
@@ -93,7 +115,10 @@ def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
 
 def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None]]:
     """Yield the answers that a phone may keep; the totals of a list with the last day of its display."""
-    displayed = dict(_displayed(village_data))
+    displayed = {
+        (village_data.once(source_of, one), one.period.start): until
+        for one, until in _displayed(village_data)
+    }
     for answer in (*village_answers(village_data), *word_answers(village_data)):
         item = village_data.latest_item(answer.item)
         if answer.name.startswith(_GUIDE):
@@ -115,12 +140,12 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
                 yield withheld_answer(village_data, own[-1]), None
 
 
-def _displayed(village_data: VillageData) -> Iterator[tuple[tuple[str, date], date]]:
-    """Yield source and first day of each list of persons on display, with the day on which that ends."""
+def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:
+    """Yield each list of persons on display, with the day on which that ends."""
     for resource in village_data.checked_village.package.resources:
         obligation = village_data.obligations.get(resource.path) if resource.item.is_private else None
         if obligation is not None and obligation.display is not None and obligation.display.is_running:
-            yield (village_data.once(source_of, resource), resource.period.start), obligation.display.end
+            yield resource, obligation.display.end
 
 
 def _has_searchable_rows(item: DisclosureItem) -> bool:

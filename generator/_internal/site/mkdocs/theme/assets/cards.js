@@ -55,7 +55,7 @@ self.cunwuCards = function (words, say, make) {
       var exact = make("p", "sub head", hero);
       found.figure.slice(1).filter(Boolean).forEach(function (part) { exact.append(make("span", "", null, part), " "); });
     }
-    make("p", "", hero, found.sentence).dataset.sentence = "";
+    make("p", "", hero, found.leastAge ? say(words.leastAge, { age: found.leastAge }) : found.sentence).dataset.sentence = "";
     var further = (found.details || []).length && make("ul", "further", body);
     if (further) found.details.forEach(function (text) { rowsOf(text, make("li", "", further)); });
     if (found.source) make("span", "", icon("paper", make("p", "src", body)), found.source);

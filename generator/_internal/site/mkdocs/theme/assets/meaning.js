@@ -16,38 +16,63 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     where: /哪/g,
     how: /怎么|怎样|咋|如何|啷个/g
   };
-  var ASKS_LEAVE = /[能准许让该要得行管]|可以|必须|规[定矩]|村规|民约|罚|咋|怎么|讲究|说法/, ASKS_WHETHER = /[吗么嘛]|(.)[不没]\1|(?:没有?|不)[啊呀?]*$/;
-  var ASKS_PAST = /的[票啊呀?]*$|上一?[次回]|最近/;
-  var RULES = conceptOf("村规"), FINE = conceptOf("罚"), MINE = conceptOf("我"), KIN = conceptOf("我妈");
-  // What a sum is: a word for one of these never passes for another, or unexplained.
-  var STATES = ["结余", "欠", "欠村里", "借款", "还钱", "价值", "预算"].map(conceptOf), ROLES = STATES.concat(["收入", "支出", "利润", "付款", "镇", "县"].map(conceptOf));
-  var BYSTANDERS = ["老人", "孩子", "国家", "房子", "村委会", "办理", "选举", "到账", "村规", "名字"].map(conceptOf);
-  var FRAMES = ["答复", "最大", "办理", "付款"].map(conceptOf);
+  var ASKS_LEAVE = /[能准许让该要得行管]|可以|必须|规[定矩]|村规|民约|罚|咋|怎么|讲究|说法/;
+  var ASKS_WHETHER = /[吗么嘛]|(.)[不没]\1|(?:没有?|不)[啊呀?]*$/, ASKS_PAST = /的[票啊呀?]*$|上一?[次回]|最近/;
+  var ASKS_LIMIT = /最多|超过/, UP_TO_MONTH = /[到至][\d一二三四五六七八九十]+月/;
+  var REWORDINGS = [
+    // Money that goes somewhere is spent, and money that comes from somewhere is income.
+    [/(钱.{0,3})用|(钱)都?(?=[干做]|去哪|哪去)/, "$1$2花"],
+    [/钱(?=.{0,4}哪[里儿]?来)/, "收入"],
+    [/欠[着了]?[账帐]/, "欠债"],
+    [/[找问](?=谁|哪个)/, ""],
+    // A number after a relative is an age.
+    [/([爸妈爹娘爷奶婆公伴])(?:今年|都)?([6-9]\d|[六七八九]十[一二三四五六七八九]?)(?![\d一二三四五六七八九多周岁了元块])/, "$1$2岁"]
+  ];
+  // What a sum is, and whose: a word for one of these never passes for another, or unexplained.
+  var STATES = "结余 欠 欠村里 借款 还钱 价值 预算", isState = among(STATES), isRole = among(STATES + " 收入 支出 利润 付款 镇 县 隔壁村");
+  var isBystander = among("老人 孩子 国家 房子 村委会 办理 选举 到账 村规 名字"), isFrame = among("答复 最大 办理 付款");
+  var isAsker = among("我 我妈 儿女 腿脚不好"), isFine = among("罚"), isOfRules = among("村规 罚"), isMine = among("我");
+  var isRate = among("每月 每人 每户 每亩 每天"), isDenial = among("不");
   var AS_WRITTEN = Object.assign({}, corpus, { isLiteral: true }), readings = new Map(), texts = new Map();
 
-  function conceptOf(word) {
-    return reader.termOf(word).concept;
+  function among(words) {
+    var concepts = words.split(" ").map(function (word) { return reader.termOf(word).concept; });
+    return function (term) { return concepts.includes(term.concept); };
   }
 
-  function among(concepts) {
-    return function (term) { return concepts.indexOf(term.concept) >= 0; };
-  }
+  function not(test) { return function (term) { return !test(term); }; }
+  function isLight(term) { return term.kind; }
+  function isName(term) { return weightOf(term) === 1; }
+  function isPlace(term) { return term.isPlace; }
+  function isNarrowing(term) { return term.concept && term.concept.isNarrowing; }
+  function isSum(answer) { return answer.money && !answer.standard; }
+  function asksFor(reading, kind) { return reading.kinds.includes(kind); }
+  function isQuestion(reading) { return reading.kinds.length > 0 || ASKS_WHETHER.test(reading.text); }
+  function hasConcept(terms, term) { return terms.some(function (own) { return own.concept === term.concept; }); }
 
-  function read(text, today) {
-    // Money that goes somewhere is spent, and money that comes from somewhere is income.
-    text = text.replace(/\s/g, "").replace(/(钱.{0,3})用|(钱)都?(?=[干做]|去哪|哪去)/, "$1$2花").replace(/钱(?=.{0,4}哪[里儿]?来)/, "收入").replace(/欠[着了]?[账帐]/, "欠债").replace(/[找问](?=谁|哪个)/, "");
-    // A number after a relative is an age.
-    text = text.replace(/([爸妈爹娘爷奶婆公伴])(?:今年|都)?([6-9]\d|[六七八九]十[一二三四五六七八九]?)(?![\d一二三四五六七八九多周岁了元块])/, "$1$2岁");
-    var reading = reader.read(text, today, AS_WRITTEN), rest = reading.text = text;
-    reading.kinds = Object.keys(KINDS).filter(function (kind) { return rest !== (rest = rest.replace(KINDS[kind], "|")); });
-    reading.terms = reading.terms.reduce(function (all, term) { return all.concat(term.written ? term.written.map(function (word) { return reader.termOf(word); }) : term); }, []);
-    // An unknown character is known again only with one of its neighbours.
-    reading.terms.forEach(function (term) {
-      var at = text.indexOf(term.text);
-      if (term.isLoose) term.pairs = [text.substr(at - 1, 2), text.substr(at, 2)].filter(function (pair) { return pair.length > 1; });
+  function kindsOf(text) {
+    return Object.keys(KINDS).filter(function (kind) {
+      var before = text;
+      text = text.replace(KINDS[kind], "|");
+      return text !== before;
     });
-    // One that stands before 着 or 了 is a verb: 账上趴着多少钱.
-    reading.subjects = reading.terms.filter(function (term) { return !term.kind && !term.age && term.text !== "一" && !(term.isLoose && /[着了]/.test(text.charAt(text.indexOf(term.text) + 1))); });
+  }
+
+  function read(asked, today) {
+    var text = REWORDINGS.reduce(function (own, rule) { return own.replace(rule[0], rule[1]); }, asked.replace(/\s/g, ""));
+    var reading = Object.assign(reader.read(text, today, AS_WRITTEN), { text: text, kinds: kindsOf(text) });
+    reading.seeksHelp = /[找问](?:谁|哪个)/.test(asked);
+    reading.terms = reading.terms.reduce(function (all, term) {
+      return all.concat(term.written ? term.written.map(function (word) { return reader.termOf(word); }) : term);
+    }, []);
+    // An unknown character is known again only with a neighbour. Before 着 or 了 it is a verb: 账上趴着多少钱.
+    reading.terms.forEach(function (term) {
+      if (!term.isLoose) return;
+      var at = text.indexOf(term.text);
+      term.pairs = [text.substr(at - 1, 2), text.substr(at, 2)].filter(function (pair) { return pair.length > 1; });
+      term.isIdle = term.text === "一" || /[着了]/.test(text.charAt(at + 1));
+    });
+    reading.subjects = reading.terms.filter(function (term) { return !term.kind && !term.age && !term.isIdle; });
     return reading;
   }
 
@@ -66,83 +91,149 @@ self.cunwuMeaning = function (reader, corpus, fold) {
 
   // How well a text has a term. A single character counts only where it is a word of `terms`, if those are given.
   function strength(term, text, terms) {
-    var concept = term.concept || { words: [], related: [] };
-    if (term.pairs && terms) return Number(term.pairs.some(function (pair) { return text.indexOf(pair) >= 0; }) || terms.some(function (own) { return own.text === term.text; }));
+    function isWord(word) { return terms.some(function (own) { return own.text === word; }); }
     function stands(word) {
       var at = text.indexOf(word);
-      return at >= 0 && (!terms || word.length > 1 && !/[副十\d]/.test(text.charAt(at - 1)) || terms.some(function (own) { return own.text === word; }));
+      return at >= 0 && (!terms || word.length > 1 && !/[副十\d]/.test(text.charAt(at - 1)) || isWord(word));
     }
+    if (term.pairs && terms) return Number(term.pairs.some(stands) || isWord(term.text));
     if (term.isGuess) return 0;
     if (term.words.some(stands)) return SAME;
-    if (concept.words.some(stands) || (terms || []).some(function (own) { return own.concept === concept; })) return NEAR;
+    if (!term.concept) return 0;
+    if (term.concept.words.some(stands) || hasConcept(terms || [], term)) return NEAR;
     // A whole name bears on nothing else: 道路硬化 is 修路.
-    return Math.max.apply(null, concept.related.filter(stands).map(function (word) { return word.length > 3 ? NEAR : RELATED; }).concat(0));
+    var related = term.concept.related.filter(stands);
+    return related.some(isWholeName) ? NEAR : related.length ? RELATED : 0;
   }
 
+  function isWholeName(word) { return word.length > 3; }
+  function mentions(reading, term) { return strength(term, reading.text, reading.terms) >= NEAR; }
+
   function textsOf(answer) {
+    function joined(parts) { return fold(parts.join("|")).replace(/\s/g, ""); }
     if (!texts.has(answer)) {
-      var lines = answer.standard || !answer.money && !answer.phone ? (answer.lines || []).map(function (line) { return line.slice(0, 3); }) : [];
-      var asked = fold(answer.asked.join("|")).replace(/\s/g, ""), told = fold([answer.sentence, answer.heading, answer.details, lines].join("|")).replace(/\s/g, "");
-      texts.set(answer, { asked: asked, told: told });
+      var lines = (!isSum(answer) && !answer.phone && answer.lines || []).map(function (line) { return line.slice(0, 3); });
+      texts.set(answer, { asked: joined(answer.asked), told: joined([answer.sentence, answer.heading, answer.details, lines]) });
     }
     return texts.get(answer);
   }
 
-  // Who owes whom is told by the side of 欠 on which a name stands.
-  function isReversed(question, way) {
-    function side(text, term) { return text.indexOf("欠") < 0 || text.indexOf(term.text) < 0 ? 0 : text.indexOf(term.text) - text.indexOf("欠"); }
-    return question.subjects.concat({ text: "别人" }).some(function (term) { return side(question.text, term) * side(way.text, term) < 0; });
+  // In the steps below a `match` is a question, an answer, all its `ways` of asking, and the one `way` that is tried.
+
+  // Whether the question has a term of the way, or a subject that implies it.
+  function isSaid(match, term) {
+    if (isRole(term)) return hasConcept(match.question.terms, term);
+    return mentions(match.question, term) || match.subjects.some(function (subject) {
+      var isQualifier = match.subjects.length > 1 && !isName(subject) && !isRole(subject);
+      return subject.concept && subject.concept.related.some(function (word) {
+        var isInName = isWholeName(word) && word.includes(term.text) && match.way.text.includes(word);
+        return isInName || isQualifier && term.text.includes(word);
+      });
+    });
   }
 
-  // Whether an answer tells the kind of thing that is asked for.
-  function tellsKinds(question, answer, ways) {
-    var told = textsOf(answer).told, signs = { what: !answer.figure || answer.lines || answer.standard ? /./ : null, age: /\d周?岁/, amount: /\d万?元/, when: answer.standard ? /发/ : !answer.money && /日起/ };
-    return question.kinds.every(function (kind) {
-      if (signs[kind] && signs[kind].test(told)) return true;
-      if (kind === "amount" && /钱|多大/.test(question.text) && !ways.some(function (way) { return /多少钱/.test(way.text); })) return false;
-      return ways.some(function (way) { return way.kinds.indexOf(kind) >= 0; });
+  function inWay(match, term) {
+    return isRole(term) && !hasConcept(match.way.terms, term) ? 0 : strength(term, match.way.text, match.way.terms);
+  }
+
+  // Whether another way of asking has a term, or the answer's own text.
+  function isTold(match, term) {
+    if (match.ways.some(function (way) { return mentions(way, term); })) return true;
+    return match.isNamed && !isSum(match.answer) && strength(term, textsOf(match.answer).told, []) >= NEAR;
+  }
+
+  // How well the answer accounts for a subject. What only bears on one (干部 on 会计) does not stand for it.
+  function explanation(match, term) {
+    var answer = match.answer, own = inWay(match, term);
+    if (own >= (isName(term) ? NEAR : RELATED)) return own;
+    if (answer.standard && match.isNamed && isFrame(term)) return LIGHT;
+    if (isRole(term) || term.isPlace) return 0;
+    if (isTold(match, term)) return TOLD;
+    return isBystander(term) && match.isNamed && !isSum(answer) ? LIGHT : 0;
+  }
+
+  // Who owes whom is told by the side of 欠 on which a name stands.
+  function isReversed(match) {
+    function side(text, term) {
+      return text.includes("欠") && text.includes(term.text) ? text.indexOf(term.text) - text.indexOf("欠") : 0;
+    }
+    return match.question.subjects.concat({ text: "别人" }).some(function (term) {
+      return side(match.question.text, term) * (side(match.way.text, term) || side(match.ways[0].text, term)) < 0;
     });
+  }
+
+  function isOnSubject(match) {
+    if (isReversed(match) || match.unexplained.some(isPlace)) return false;
+    // Beside a further subject only a procedure or a standard is worth offering.
+    var isGeneral = match.answer.standard || match.isHelp && !match.answer.phone;
+    if (match.unexplained.length) return isGeneral && match.isNamed && match.share === 1;
+    return match.share >= (!match.isNamed ? 1 : match.answer.standard || match.answer.phone ? 0.25 : 0.5);
+  }
+
+  // 每人花多少 asks for less than 花了多少 tells.
+  function asksLess(match) {
+    return match.question.terms.filter(isNarrowing).some(function (term) {
+      return !hasConcept(match.way.terms, term) && !(isRate(term) && isTold(match, term));
+    });
+  }
+
+  // 多少钱 asks for more than 欠多少钱 tells, and 按时 is not 没按时.
+  function asksMore(match) {
+    var isAmount = isSum(match.answer) || !match.answer.standard && asksFor(match.question, "amount");
+    return match.way.terms.some(function (term) {
+      return (isAmount ? isNarrowing(term) || isState(term) : isDenial(term) && !match.isHelp) && !isSaid(match, term);
+    });
+  }
+
+  function isSameKind(match) {
+    var question = match.question, isPast = ASKS_PAST.test(question.text) || Boolean(question.time);
+    if (asksFor(question, "when") && isPast !== ASKS_PAST.test(match.way.text)) return false;
+    return question.kinds.every(asksFor.bind(null, match.way));
+  }
+
+  // Whether the answer tells a kind of thing: by its own text, or because it is asked for so.
+  function tells(match, kind) {
+    var answer = match.answer, told = textsOf(answer).told;
+    if (kind === "what" && (answer.lines || answer.standard || !answer.figure && !answer.flow)) return true;
+    if (kind === "age" && /\d周?岁/.test(told) || kind === "amount" && /\d万?元/.test(told)) return true;
+    if (kind === "when" && !isSum(answer) && /发放|日起/.test(told)) return true;
+    if (kind === "amount" && /钱|多大/.test(match.question.text)) return textsOf(answer).asked.includes("多少钱");
+    return match.ways.some(function (way) { return asksFor(way, kind); });
+  }
+
+  function isSure(match) {
+    var question = match.question, answer = match.answer;
+    if (match.unexplained.length || asksLess(match) || asksMore(match)) return false;
+    // Whom to turn to is told by how a thing is done.
+    if (question.seeksHelp && match.isHelp) return true;
+    if (isSum(answer) && asksFor(question, "amount") && !isSameKind(match)) return false;
+    var isClose = match.share > 0.5 || answer.standard || answer.phone || question.kinds.length > 0 && isSameKind(match);
+    return isClose && question.kinds.every(tells.bind(null, match));
+  }
+
+  // How much of the question the way has, and how much of the way the question.
+  function worthOf(match) {
+    var answer = match.answer, light = match.question.terms.filter(isLight);
+    var own = match.named.concat(match.way.terms.filter(isLight));
+    var met = sum(match.subjects, explanation.bind(null, match)) + sum(light, inWay.bind(null, match));
+    var isSecond = /）？$/.test(answer.asked[0]) || match.way.time && !match.question.time && !answer.money;
+    var bonus = (isSameKind(match) ? 0.3 : 0) + (answer.standard ? 0.1 : 0) - (isSecond ? 0.05 : 0);
+    return met / sum(match.subjects.concat(light)) + sum(own, isSaid.bind(null, match)) / sum(own) + bonus;
   }
 
   // How a way of asking fits a question: null if it is about something else; unless `isSure`, it is only offered.
   function fit(question, way, answer, ways) {
-    var own = textsOf(answer), isSum = answer.money && !answer.standard, isRole = among(ROLES);
-    var subjects = question.subjects.filter(function (term) { return !among([MINE, KIN])(term) || !answer.standard && (answer.money || !/how|where|what/.test(question.kinds)); });
-    function inWay(term) { return isRole(term) && !way.terms.some(among([term.concept])) ? 0 : strength(term, way.text, way.terms); }
-    function inWays(term) { return ways.some(function (other) { return strength(term, other.text, other.terms) >= NEAR; }); }
-    // What only bears on a subject (干部 on 会计) does not stand for it.
-    function explained(term) {
-      if (inWay(term) >= (weightOf(term) < 1 ? RELATED : NEAR)) return inWay(term);
-      if (answer.standard && isNamed && among(FRAMES)(term)) return LIGHT;
-      if (isRole(term) || term.isPlace) return 0;
-      if (inWays(term) || !isSum && isNamed && strength(term, own.told, []) >= NEAR) return TOLD;
-      return among(BYSTANDERS)(term) && isNamed && (!isSum || answer.until) ? LIGHT : 0;
-    }
-    function said(term) {
-      if (isRole(term)) return Number(question.terms.some(among([term.concept])));
-      var isInName = subjects.some(function (one) {
-        return one.concept && one.concept.related.some(function (name) { return name.length > 3 && name.indexOf(term.text) >= 0 && way.text.indexOf(name) >= 0; });
-      });
-      return Number(isInName || strength(term, question.text, question.terms) >= NEAR || subjects.length > 1 && subjects.some(function (one) {
-        return weightOf(one) < 1 && !isRole(one) && one.concept && one.concept.related.some(function (word) { return term.text.indexOf(word) >= 0; });
-      }));
-    }
-    function isNarrowing(term) { return term.concept.isNarrowing; }
-    var named = way.subjects.filter(function (term) { return !term.isPlace; }), share = sum(named, said) / sum(named);
-    var isNamed = named.some(function (term) { return weightOf(term) === 1 && !isRole(term) && said(term); }), isExplained = subjects.every(explained);
-    if (!isExplained && answer.phone || !(share >= (!isNamed ? 1 : answer.standard || answer.phone ? 0.25 : 0.5)) || !isExplained && (share < 1 || !isNamed) || isReversed(question, way)) return null;
-    if (subjects.some(function (term) { return term.isPlace && !explained(term); })) return null;
-    var light = question.terms.filter(function (term) { return term.kind; }), wayLight = way.terms.filter(function (term) { return term.kind; });
-    var isNarrowed = light.filter(isNarrowing).some(function (term) { return !way.terms.some(among([term.concept])) && !(/^每[月人户亩天]/.test(term.concept.words[0]) && (inWays(term) || !isSum && strength(term, own.told, []))); });
-    var isWidened = (isSum || !answer.standard && question.kinds[0] === "amount") && (!wayLight.filter(isNarrowing).every(said) || !named.filter(among(STATES)).every(said));
-    var isLike = question.kinds.every(function (kind) { return kind === "what" && answer.standard || way.kinds.indexOf(kind) >= 0; });
-    if (question.kinds[0] === "when") isLike = isLike && (ASKS_PAST.test(question.text) || Boolean(question.time)) === ASKS_PAST.test(way.text);
-    var isSecond = /）？$/.test(answer.asked[0]) || way.time && !question.time && !answer.money;
-    var worth = (sum(subjects, explained) + sum(light, inWay)) / sum(subjects.concat(light)) + sum(named.concat(wayLight), said) / sum(named.concat(wayLight));
-    return {
-      answer: answer, time: way.time, worth: worth + (isLike ? 0.3 : 0) + (answer.standard ? 0.1 : 0) - (isSecond ? 0.05 : 0), isOfPlace: way.subjects.length > named.length || /\d号/.test(way.text),
-      isSure: isExplained && !isNarrowed && !isWidened && (isLike || !isSum || question.kinds.indexOf("amount") < 0) && (share > 0.5 || answer.standard || answer.phone || isLike && question.kinds.length > 0) && tellsKinds(question, answer, ways)
-    };
+    var match = { question: question, way: way, answer: answer, ways: ways }, said = isSaid.bind(null, match);
+    match.isHelp = !answer.money && ways.some(function (one) { return asksFor(one, "how"); });
+    // A standard or a procedure is the same whoever asks.
+    match.subjects = answer.standard || match.isHelp ? question.subjects.filter(not(isAsker)) : question.subjects;
+    match.named = way.subjects.filter(not(isPlace));
+    match.share = sum(match.named, said) / sum(match.named);
+    match.isNamed = match.named.filter(isName).filter(not(isRole)).some(said);
+    match.unexplained = match.subjects.filter(not(explanation.bind(null, match)));
+    if (!isOnSubject(match)) return null;
+    var isOfPlace = way.subjects.some(isPlace) || /\d号/.test(way.text);
+    return { answer: answer, time: way.time, worth: worthOf(match), isOfPlace: isOfPlace, isSure: isSure(match) };
   }
 
   function best(found, margin) {
@@ -150,45 +241,77 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     return found.filter(function (one) { return one.worth >= found[0].worth - margin; });
   }
 
+  // A quick test, before an answer's ways of asking are read.
+  function mayFit(question, answer) {
+    var time = question.time, names = question.subjects.some(isName) ? question.subjects.filter(isName) : question.subjects;
+    var isOtherTime = time ? answer.flow && (answer.start > time.end || answer.end < time.start) : answer.timed;
+    if (isOtherTime && !answer.standard) return false;
+    return names.some(function (term) { return !term.isLoose && strength(term, textsOf(answer).asked); });
+  }
+
   // The best fits that are `sure`, and the `near` ones. `covers` tells whether a fit is of the time asked for.
   function answersFor(question, answers, today, covers) {
-    var found = [], time = question.time, names = question.subjects.filter(function (term) { return weightOf(term) === 1; });
-    var hasAge = question.terms.some(function (term) { return term.age; });
+    function hasBands(one) { return one.isSure && one.answer.lines; }
+    var found = [], hasAge = question.terms.some(function (term) { return term.age; });
     answers.forEach(function (answer) {
-      if (answer.until < today || hasAge && !answer.standard || !(names.length ? names : question.subjects).some(function (term) { return !term.isLoose && strength(term, textsOf(answer).asked); })) return;
-      if (time ? answer.flow && !answer.standard && (answer.start > time.end || answer.end < time.start) : answer.timed) return;
+      if (answer.until < today || hasAge && !answer.standard || !mayFit(question, answer)) return;
       var ways = answer.asked.map(function (way) { return readOnce(way.replace(/（.*?）/g, ""), today); });
       found = found.concat(ways.map(function (way) { return fit(question, way, answer, ways); }).filter(Boolean));
     });
-    if (hasAge && found.some(function (one) { return one.isSure && one.answer.lines; })) found = found.filter(function (one) { return one.answer.lines; });
-    var isUpTo = time && /[到至][\d一二三四五六七八九十]+月/.test(question.text);
-    var isAsked = !isUpTo && (question.kinds.length || ASKS_WHETHER.test(question.text) || question.subjects.length > 1);
-    // A standard that fits better but is of another time leaves no room for the next best. Only like things stand together.
-    var sure = best(best(found.filter(function (one) { return isAsked && one.isSure && (one.answer.standard || covers(one)); }), 0.2).filter(covers), TIE);
-    return { sure: sure.filter(function (one) { return one.isOfPlace || one.answer.asked[0] === sure[0].answer.asked[0]; }), near: best(found, 0.3) };
+    if (hasAge && found.some(hasBands)) found = found.filter(hasBands);
+    var isAsked = !UP_TO_MONTH.test(question.text) && (isQuestion(question) || question.subjects.length > 1);
+    // A standard that fits better but is of another time leaves no room for the next best.
+    var sure = found.filter(function (one) { return isAsked && one.isSure && (one.answer.standard || covers(one)); });
+    sure = best(best(sure, 0.2).filter(covers), TIE);
+    function isLikeFirst(one) { return one.isOfPlace || one.answer.asked[0] === sure[0].answer.asked[0]; }
+    return { sure: sure.filter(isLikeFirst), near: best(found, 0.3) };
+  }
+
+  function inArticle(article, term) {
+    if (term.isArticle) return Number(term.row === (article.terms.find(function (own) { return own.isArticle; }) || {}).row);
+    return strength(term, article.text, term.words[0].length > 1 && article.terms);
+  }
+
+  // Whether a question is about what one may or must do.
+  function asksLeave(question) {
+    if (question.subjects.some(isOfRules)) return true;
+    var isModal = ASKS_LEAVE.test(question.text) || ASKS_LIMIT.test(question.text);
+    return isModal && isQuestion(question) && !asksFor(question, "who");
+  }
+
+  function lacksFigure(question, article) {
+    if (question.subjects.some(isOfRules) || ASKS_LIMIT.test(question.text)) return false;
+    return /amount|count|votes|why|age/.test(question.kinds) && !/[\d十百千][元桌]/.test(article.text);
+  }
+
+  // How well an article speaks of `terms`; 0 if it is no answer.
+  function articleWorth(question, terms, article) {
+    var met = inArticle.bind(null, article), worth = sum(terms, met), missed = terms.filter(not(met)).filter(not(isFrame));
+    var isLeave = asksLeave(question), isNamed = terms.some(function (term) {
+      return isName(term) && met(term) >= (isLeave ? RELATED : NEAR);
+    });
+    if (!isNamed || lacksFigure(question, article)) return 0;
+    if (!isLeave) return !missed.length && (terms[0].isArticle || worth > 1 && isQuestion(question)) ? worth : 0;
+    return sum(missed) <= worth && (worth > 1.5 || !missed.some(function (term) { return term.concept; })) ? worth : 0;
   }
 
   // The articles that speak of what is asked; for a question about fines also the one that speaks of those.
   function articlesFor(question, articles, today) {
-    function asks(concept) { return question.subjects.find(function (term) { return term.concept === concept; }); }
-    var fine = asks(FINE), isOfRules = fine || asks(RULES), asksLeave = isOfRules || ASKS_LEAVE.test(question.text) && question.kinds.indexOf("who") < 0 && (question.kinds.length || ASKS_WHETHER.test(question.text));
-    var subjects = question.subjects.filter(function (term) { return !among([RULES, FINE, MINE])(term) && (!term.concept || asks(term.concept) === term); });
     function speakingOf(terms) {
-      return best(articles.map(function (article) {
-        var own = readOnce(article.line, today), number = own.terms.find(function (term) { return term.isArticle; }) || {};
-        function isWritten(mark) { return own.text.indexOf(mark) >= 0; }
-        function met(term) { return term.isArticle ? Number(term.row === number.row) : strength(term, own.text, term.words[0].length > 1 && own.terms) || (!term.concept && Array.from(term.text).every(isWritten) ? TOLD : 0); }
-        var missed = terms.filter(function (term) { return !met(term) && !among(FRAMES)(term); }), worth = sum(terms, met);
-        var isNamed = terms.some(function (term) { return (weightOf(term) === 1 || terms.length > 2 && !term.isLoose) && met(term) >= (asksLeave ? RELATED : NEAR); });
-        var lacksFigure = !isOfRules && !/最多|超过/.test(question.text) && question.kinds.some(function (kind) { return /amount|count|votes|why|age/.test(kind); }) && !/[\d十百千][元桌]/.test(own.text);
-        var isEnough = asksLeave ? sum(missed) <= worth && (worth > 1.5 || !missed.some(function (term) { return term.concept; })) : !missed.length && (terms[0] || {}).isArticle || !missed.length && worth > 1 && (question.kinds.length || ASKS_WHETHER.test(question.text));
-        return isNamed && isEnough && !lacksFigure && { article: article, worth: worth };
-      }).filter(Boolean), TIE).map(function (one) { return one.article; }).slice(0, MOST);
+      var rated = articles.map(function (article) {
+        return { article: article, worth: articleWorth(question, terms, readOnce(article.line, today)) };
+      }).filter(function (one) { return one.worth; });
+      return best(rated, TIE).slice(0, MOST).map(function (one) { return one.article; });
     }
-    var found = question.time || question.isVague ? [] : speakingOf(subjects);
-    var lacksFine = fine && (found.length || !subjects.length && !question.time) && !found.some(function (article) { return strength(fine, article.line); });
+    if (question.time || question.isVague) return [];
+    var fine = question.subjects.find(isFine), subjects = question.subjects.filter(function (term, n, all) {
+      return !isOfRules(term) && !isMine(term) && !(term.concept && hasConcept(all.slice(0, n), term));
+    });
+    if (fine && !subjects.length) return speakingOf([fine]);
+    var found = speakingOf(subjects);
+    if (!fine || !found.length || found.some(function (article) { return strength(fine, article.line); })) return found;
     // Another article's fine for another deed is no answer.
-    return found.concat(lacksFine ? speakingOf([fine]).filter(function (article) { return !found.length || /违反本/.test(article.line); }) : []);
+    return found.concat(speakingOf([fine]).filter(function (article) { return /违反本/.test(article.line); }));
   }
 
   return { read: read, answersFor: answersFor, articlesFor: articlesFor };

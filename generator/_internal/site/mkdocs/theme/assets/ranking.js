@@ -305,7 +305,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   // Questions are read without the records, so that they mean the same in every village.
   var NO_CORPUS = { has: function () { return false; }, sounding: function () { return []; }, abbreviated: function () { return ""; } };
-  var LONGEST_QUESTION = 80, MOST_CARDS = 3, MOST_OFFERS = 3, MOST_ALIKE = 6, CLOSE_FIT = 2.1;
+  var LONGEST_QUESTION = 80, MOST_CARDS = 3, MOST_OFFERS = 3, MOST_ALIKE = 6, CLOSE_FIT = 2.1, OLDEST = 120;
   var ASKS = /多少|好多|[几谁哪啥咋吗呢]|什么|怎么|如何|(.)[不没]\1|(?:没有?|不)$/;
 
   function has(list) {
@@ -328,7 +328,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return bySense.has(senseOf(written)) ? written : reader.readExactly(text, today, NO_CORPUS);
   }
 
-  // Whoever is 书记兼主任 is asked about as either, and a thing may be named without its group or its brackets.
+  // Whoever is 书记兼主任 is asked about as either, and a thing may be named without its group, number or brackets.
   function addAnswers(list, today) {
     function addWording(answer, reading, words, isPartial) {
       var wording = Object.assign({}, reading, { answer: answer, words: words, isPartial: isPartial }), sense = senseOf(wording);
@@ -343,6 +343,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
           var reading = reader.readExactly(text, today), words = reading.words, at = words.indexOf("兼");
           addWording(answer, reading, words, text !== way);
           if (at > 0) [at - 1, at].forEach(function (from) { addWording(answer, reading, words.slice(0, from).concat(words.slice(from + 2)), true); });
+          var number = words.findIndex(function (key) { return /^\d+号$/.test(key); });
+          if (number >= 0) addWording(answer, reading, words.slice(number + 1), true);
           if (isGroup(words[0]) && words.length > 1) addWording(answer, reading, words.slice(words[1] === "集体" ? 2 : 1), true);
         });
       });
@@ -494,11 +496,28 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return { asked: [cells[0]], sentence: cells.slice(1).join(" "), source: article.page.title + " · " + article.page.note, url: article.url, isQuote: true };
   }
 
-  // Of a standard for several ages, the line for the age that was named is the figure.
-  function forAge(answer, question) {
+  function ledBy(answer, line) {
+    return Object.assign({}, answer, { heading: line[0], figure: [line[1]] });
+  }
+
+  // Of a standard for several ages, the line for the age that was named is the figure; who is too young reads so.
+  function forAge(answer, age) {
+    function holds(years, line) { return holdsAge(line[0] + "\t" + line[2], years); }
+    var lines = answer.lines || [], own = lines.filter(holds.bind(null, age)), least = 0;
+    if (own.length === 1) return ledBy(answer, own[0]);
+    function isTooYoung(line) { return holds(least, line) === false; }
+    while (least < OLDEST && lines.every(isTooYoung)) least++;
+    return Object.assign({}, answer, { figure: null, leastAge: age < least && least < OLDEST && least });
+  }
+
+  // The line that a question names leads, and not the total of all lines.
+  function forLine(answer, question) {
     var aged = question.terms.filter(function (term) { return term.age; });
-    var lines = aged.length === 1 ? (answer.lines || []).filter(function (line) { return holdsAge(line[0] + "\t" + line[2], aged[0].age); }) : [];
-    return !aged.length ? answer : Object.assign({}, answer, lines.length === 1 ? { heading: lines[0][0], figure: [lines[0][1]] } : { figure: null });
+    if (aged.length) return aged.length === 1 ? forAge(answer, aged[0].age) : Object.assign({}, answer, { figure: null });
+    var named = (answer.figure && !answer.money && !answer.phone && answer.lines || []).filter(function (line) {
+      return question.subjects.some(function (term) { return has([term.text, term.concept && term.concept.words[0]])(line[0]); });
+    });
+    return named.length === 1 ? ledBy(answer, named[0]) : answer;
   }
 
   function totalsFor(question, today) {
@@ -525,7 +544,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       return covers(fit, exact, today) || holdsNow;
     });
     var sure = answersOf(found.sure), quotes = meaning.articlesFor(question, articles, today).map(quoteOf);
-    var cards = sure.length > MOST_CARDS ? [] : sure.map(function (answer) { return forAge(fitted(answer, exact), question); });
+    var cards = sure.length > MOST_CARDS ? [] : sure.map(function (answer) { return forLine(fitted(answer, exact), question); });
     cards = quotes.length && !(cards.length && found.sure[0].worth > CLOSE_FIT) ? quotes : cards.length ? cards : totalsByMeaning(question, today);
     return { cards: cards, offers: cards.length ? [] : answersOf(found.near).slice(0, MOST_OFFERS) };
   }

@@ -101,9 +101,10 @@
     document.querySelectorAll("[data-unasked]").forEach(function (element) { element.hidden = Boolean(text); });
     var isAnswered = cards.length > 0 || found.isAlike || hits.slice(0, 3).some(function (hit) { return hit.isWhole; });
     var isOver = Boolean(text) && isReady && !rest && !failed, isUnanswered = isOver && !isAnswered;
-    var said = isUnanswered ? words.unanswered : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
+    var isEmpty = isUnanswered && !found.offers.length;
+    var said = isEmpty ? words.unanswered : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
     count.textContent = !text ? "" : failed ? words.failed : said || words.reading;
-    count.className = "search-count" + (isUnanswered ? " note ask" : isOver ? " sr" : "");
+    count.className = "search-count" + (isEmpty ? " note ask" : isOver ? " sr" : "");
     var above = cards.map(function (answer) { return drawing.cardOf(answer); }).concat(cards.length ? found.open.map(function (part) { return make("p", "note", null, say(words.open, { question: part })); }) : []);
     if (found.offers.length) above.push(drawing.offersOf(found.offers, onOfferedCard));
     others.map(function (village) { return wayTo(village, text); }).concat(above).forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
@@ -111,7 +112,6 @@
     if (whom) {
       whom.hidden = !isOver && !(text && failed);
       whom.firstElementChild.textContent = isUnanswered ? words.whom : whomTitle;
-      (isUnanswered ? count : more).after(whom);
     }
     show();
   }

@@ -179,6 +179,13 @@ self.cunwuTotals = function (tables, say) {
     });
   }
 
+  // The thing as it was named; of its other words only those that no row has are replaced, by words of their meaning.
+  function isReworded(pieces, terms, entries) {
+    return pieces.length > 1 && pieces.every(function (piece, n) {
+      return piece === terms[n].text || n > 0 && piece === terms[n].concept.words[0] && !having(entries, [terms[n].text]).length;
+    });
+  }
+
   // `cards` has the total for the question's own words; one that may be a part, or is for near words, is only among the `offers`.
   return function (question, years, pageAt, termsOf, today) {
     var subject = !question.isVague && !question.isUnsure && !question.isEnd && subjectOf(question.text), reply = { cards: [], offers: [] };
@@ -193,7 +200,9 @@ self.cunwuTotals = function (tables, say) {
     subject.near.forEach(function (near) {
       var before = told.size;
       having(entries, near).forEach(told.add, told);
-      if (told.size > before && reply.offers.length < MOST_OFFERS) reply.offers.push(answerOf(near, subject, span));
+      if (told.size === before || reply.offers.length >= MOST_OFFERS) return;
+      var isMeant = !before && !reply.cards.length && subject.side !== null && isReworded(near, terms, entries);
+      (isMeant ? reply.cards : reply.offers).push(answerOf(near, subject, span));
     });
     return reply;
   };
