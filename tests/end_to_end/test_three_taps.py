@@ -128,7 +128,11 @@ def test_nothing_asks_for_what_tells_one_person_from_another(browser: Browser, a
         asked = page.locator("article label").all_text_contents()
 
         assert asked == ["问第几号"]
-        assert not re.search("身份证|证件|银行卡|手机号", page.locator("article").inner_text())
+        # The county's own words on how to apply may name the papers to bring.
+        inputs = page.locator("article :is(input, textarea, select)").evaluate_all(
+            "all => all.map(one => one.outerHTML)"
+        )
+        assert inputs and not re.search("身份证|证件|银行卡|手机号", "".join(inputs))
 
 
 def test_a_ledger_is_put_in_order_of_size_and_back_in_order_of_days(browser: Browser, address: str):

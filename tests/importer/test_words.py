@@ -13,12 +13,12 @@ from tests.support.importer.odd_files import FILES
 from tests.support.importer.reading import read
 
 TESTS = Path(__file__).parent
-PICTURES = TESTS.parent / "ocr" / "test_photographed_tables.py"
-CELLS = TESTS.parent / "readers" / "test_cell_parser.py"
-FOLDERS = TESTS.parent / "commands" / "test_import_folder.py"
-WORD = TESTS.parent / "commands" / "test_import_documents.py"
-SPANS = TESTS.parent / "webapp" / "test_shorter_spans.py"
-DESK = TESTS.parent / "webapp" / "test_rights.py"
+PICTURES = TESTS.parent / "formats/ocr/test_photographed_tables.py"
+CELLS = TESTS.parent / "formats/test_cell_parser.py"
+FOLDERS = TESTS.parent / "commands/test_import_folder.py"
+WORD = TESTS.parent / "commands/test_import_documents.py"
+SPANS = TESTS.parent / "desk/web/test_shorter_spans.py"
+DESK = TESTS.parent / "desk/web/test_rights.py"
 
 
 @pytest.mark.parametrize("code", SHEETS)

@@ -41,6 +41,11 @@ class PaymentsView(NamedTuple):
     standards_url: str
     script: str
 
+    @property
+    def objection(self) -> str:
+        """Return the sentence on the last day to object; "" unless the list is on display."""
+        return self.last_day and _("有异议，最晚%(day)s提出。") % {"day": self.last_day}
+
 
 def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView | None:
     """Return the head of a list of payments whose rows are shown; None for any other record."""

@@ -64,6 +64,7 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     lines_title, lines = _lines(resource, answer, bill)
     sentences, source = view.sentences[:1], answer.source if answer and not view.rules else ""
     sentences += answer.details if answer else ()
+    sentences += (view.payments.objection,) if view.payments and view.payments.last_day else ()
     remarks = list(filter(None, ("" if view.rules else view.remark, *(answer.remarks if answer else ()))))
     if answer is not None and text.rstrip("。") in answer.with_details:
         text = ""

@@ -85,7 +85,7 @@ def of_village(village: str) -> str:
 def state(village: str) -> Response:
     """Store what an entry belongs to; without a ``link``, take back what was stored."""
     context, chosen = current_context(), picked_links(request.form) if "link" in request.form else []
-    role = context.role_in({"role": "报账员"})
+    role = context.role_in({"role": _("报账员")})
 
     def make() -> Mapping[Path, bytes]:
         books = _books(village)
