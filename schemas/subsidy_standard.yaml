@@ -31,6 +31,12 @@ disclosure:
       say: "县里公布了 {count}补贴标准。"
       also:
         - {say: "{项目:list}。"}
+    pay_days:
+      question: 补贴什么时候发？
+      asked: [补贴什么时候到账]
+      time: record
+      say: "补贴的发放时间按项目列在下面，没有写明的请问发放部门。"
+      lines: {title: 发放时间, by: 项目, also: [{say: "{发放时间}"}]}
     scheme:
       question: "{项目}的标准是多少？"
       asked: ["{项目}多少钱", "{项目}每{单位}多少钱", "{项目}能领多少钱", "{项目}谁能领", "{项目}怎么补", "{项目}怎么办", "{项目}什么时候发", "{项目}要带什么", "{项目}带什么去办"]
@@ -59,12 +65,6 @@ disclosure:
         - {say: "要带：{带什么}。"}
         - {say: "可以问{咨询:list}。"}
       lines: {title: 对象和标准, by: 编号, label: "{对象}", figure: 标准, qualifiers: [{say: "每{单位}"}]}
-    pay_days:
-      question: 补贴什么时候发？
-      asked: [补贴什么时候到账]
-      time: record
-      say: "补贴的发放时间按项目列在下面，没有写明的请问发放部门。"
-      lines: {title: 发放时间, by: 项目, also: [{say: "{发放时间}"}]}
     from_age:
       question: "{项目}多大岁数能领？"
       asked: ["多少岁能领{项目}", "{项目}几岁开始领", "{项目}要满多少岁"]
