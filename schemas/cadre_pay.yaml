@@ -33,7 +33,7 @@ disclosure:
       lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
     salaries:
       question: 按月、按年领的报酬一共发了多少？
-      asked: [村干部工资一共多少钱, 干部一个月拿多少钱, 干部一个月工资多少, 干部报酬一共发了多少钱, 干部待遇怎么样]
+      asked: [村干部工资一共多少钱, 干部报酬一共发了多少钱, 干部待遇怎么样]
       where: {计算单位: [月, 年]}
       say: "按月、按年领的报酬共发 {发放金额:sum}。"
       also:
@@ -43,8 +43,8 @@ disclosure:
       figure: "发放金额:sum"
       lines: {title: 各岗位共领, by: 岗位, figure: "发放金额:sum", qualifiers: [{say: "{人数}"}, {rows: one, say: "每人 {数量}"}, {rows: several, say: "{count}合计"}, {rows: several, where: {计算单位: [月]}, say: "按月的每条 {数量:range}"}], also: [{rows: one, say: "每人每{计算单位} {标准}"}], out: true}
     yearly:
-      question: 按月领报酬的，一年是多少钱？
-      asked: [干部一年拿多少钱, 干部一年工资多少]
+      question: 按月领报酬的，每人是多少钱？
+      asked: [干部一个月拿多少钱, 干部一个月工资多少, 干部一年拿多少钱, 干部一年工资多少]
       where: {计算单位: [月]}
       say: "按月领的报酬，单项最高每月 {标准:largest}。"
       also:

@@ -90,4 +90,4 @@ def test_titles_tell_the_pages_of_a_village_apart(pages):
     village = [title for title in titles if title[0] in ("qingshi", "zhuyuan", "hexin", "shiqiao")]
     doubled = {title for title in village if village.count(title) > 1}
 
-    assert doubled <= {(slug, title) for slug, title in village if title.startswith("村规民约")}
+    assert doubled <= {(slug, title) for slug, title in village if title.startswith(("村规民约", "居民公约"))}

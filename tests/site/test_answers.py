@@ -232,7 +232,7 @@ def test_the_answer_is_a_page_s_description_and_stands_before_any_fold(sites, ur
     page = page_at(sites["qingshi"], url)
 
     assert words in page.description
-    assert words in Parsed(page.content.partition("<details")[0]).text
+    assert words in Parsed(page.content.partition("<details")[0]).text.replace("\n", "")
 
 
 def test_a_contract_s_page_does_not_pass_its_first_day_off_as_the_latest_news(county: SmallCounty):

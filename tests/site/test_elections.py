@@ -109,3 +109,23 @@ def test_blank_ballots_count_apart_or_among_the_valid(county: SmallCounty, valid
     vote(county, *TEAM, more=f"参加投票: 100\n收回选票: 100\n有效票: {valid}\n废票: 2\n弃权票: 3\n")
 
     assert [one.code for one in county.book().items["election"][0].findings if one.is_error] == errors
+
+
+@pytest.mark.parametrize(
+    ("kind", "mode", "fits"),
+    [("换届", "全体选民", True), ("补选", "全体选民", False), ("补选", "村民代表会议", False)],
+)
+def test_guides_stand_only_beside_a_general_election(county: SmallCounty, kind: str, mode: str, fits: bool):
+    vote(county, *TEAM, kind=kind, more=f"选举方式: {mode}\n")
+    site = county.site()
+
+    for words in ("可以委托投票", "几年选一次"):
+        assert (words in page_at(site, "election/2026-04-18/").content) == fits
+        assert words in page_at(site, "election/").content
+
+
+def test_a_sentence_that_a_revised_statute_repeats_is_printed_once(county: SmallCounty):
+    vote(county, *TEAM)
+    content = page_at(county.site(), "election/").content
+
+    assert content.count("过半数选民投票") == content.count("第十八条</b>") == 1

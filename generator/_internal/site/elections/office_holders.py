@@ -10,7 +10,7 @@ from generator._internal.checks.books.citations import split_cell
 from generator._internal.checks.elections.ballots import Ballots, Row, by_role, head_of
 from generator._internal.checks.elections.candidates import Contest
 from generator._internal.checks.elections.majorities import Majority
-from generator._internal.checks.elections.quorum import BY_ELECTION
+from generator._internal.checks.elections.quorum import BY_ELECTION, EVERYBODY
 from generator._internal.checks.elections.recalls import Recall
 from generator._internal.model.resource import Resource
 from generator._internal.site.village_data import VillageData
@@ -36,6 +36,11 @@ class Vote(NamedTuple):
         return (
             bool(self.candidates) and is_first and self.head.get("kind") != BY_ELECTION and not self.recalls
         )
+
+    @property
+    def is_general(self) -> bool:
+        """Return whether all voters elect a new committee: the case that the item's guides speak of."""
+        return self.is_renewal and (self.head.get("mode") or EVERYBODY) == EVERYBODY
 
 
 class Team(NamedTuple):

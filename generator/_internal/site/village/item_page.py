@@ -146,6 +146,8 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
     articles = [
         village_data.config.law.articles[key] for key in item.basis.get(village_data.village.kind, ())
     ]
+    # A revised statute repeats its predecessor, which a schema lists before it.
+    cited = {article.summary: article.named for article in articles}
     return ItemView(
         title=translate_term(item.title),
         question=translate_term(item.description if item.name == RULES else item.question),
@@ -153,7 +155,7 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
         lines=tuple(_line(village_data, obligation) for obligation in obligations),
         charts=() if is_stock and history else tuple(_charts(village_data, obligations)),
         remarks=tuple(_remarks(village_data, item)),
-        basis=tuple((article.named, translate_term(article.summary)) for article in articles),
+        basis=tuple((named, translate_term(summary)) for summary, named in cited.items()),
         dictionary_url=f"dictionary/{item.name}/",
         asking=item_asking(village_data, item),
         answer=card_of(item_lead(village_data, item.name), translate_term(item.question)),

@@ -32,6 +32,7 @@ from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.answers.village_answers import page_lead
 from generator._internal.site.downloads.data_package import ResourceFiles, download_link
 from generator._internal.site.elections.election_view import ElectionView, election_view
+from generator._internal.site.elections.office_holders import vote_of
 from generator._internal.site.entitlement.calculator import CalculatorView, period_calculator
 from generator._internal.site.guides.guide_views import GuideView, item_guides
 from generator._internal.site.ledger_summary import LedgerSummary
@@ -236,6 +237,8 @@ def period_view(
     subtitle = _subtitle(resource, summary, is_named=title != resource.title)
     if resource.path in village_data.closed:
         subtitle = ""  # the item's question asks for the names, which are gone
+    vote = vote_of(village_data, resource)
+    has_guides = after is None and (vote is None or vote.is_general)
     return PeriodView(
         title=title,
         subtitle=subtitle,
@@ -287,7 +290,7 @@ def period_view(
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),
-        guides=item_guides(village_data, resource.item.name) if after is None else (),
+        guides=item_guides(village_data, resource.item.name) if has_guides else (),
     )
 
 

@@ -8,10 +8,10 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     why: /为什么|为啥|凭啥|凭什么|为何/g,
     age: /多大(?:岁数|年纪|年龄)|(?:多少|好多|几)周?岁|多大(?=[能才可])/g,
     when: /(?:什么|啥子?)(?:时候?|时间|日子)|哪一?[天年]|哪个月|几[时点月年天号]|多少[天年]|多久|好久|多长|多会儿?|多咱|何时/g,
+    who: /谁|哪[个位家]|(?:哪些|什么|啥)人|哪几[个家位]/g,
     votes: /(?:多少|好多|几)张?票/g,
     count: /(?:多少|好多|几)(?:个(?!钱)|老人|家(?![底当产])|[人户条张笔次件台名位亩桌])/g,
     amount: /多少|好多|几多|几[个块]|多大|多不多/g,
-    who: /谁|哪[个位家]|(?:哪些|什么|啥)人|哪几[个家位]/g,
     what: /花[到在去]?哪|什么|啥|哪些|怎么样|咋样/g,
     where: /哪/g,
     how: /怎么|怎样|咋|如何|啷个/g
@@ -163,7 +163,10 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   }
 
   function isOnSubject(match) {
-    if (isReversed(match) || match.unexplained.some(isPlace)) return false;
+    // A group's own plan has the group's name beside its year.
+    var span = fold((match.answer.figure || [])[2] || match.answer.span || "");
+    function isElsewhere(term) { return isPlace(term) && !strength(term, span, []); }
+    if (isReversed(match) || match.unexplained.some(isElsewhere)) return false;
     // Beside a further subject only a procedure or a standard is worth offering.
     var isGeneral = match.answer.standard || match.isHelp && !match.answer.phone;
     if (match.unexplained.length) return isGeneral && match.isNamed && match.share === 1;
