@@ -317,7 +317,7 @@ def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: da
 
 @pytest.mark.parametrize(
     ("register", "state", "note"),
-    [("", "overdue", "应在 2026 年 2 月 15 日前公开"), (f"{LEDGER}\n", "held", "更正前不在网上公布")],
+    [("", "overdue", "应在2026年2月15日前公开"), (f"{LEDGER}\n", "held", "更正前不在网上公布")],
 )
 def test_a_held_back_table_never_counts_as_published(tmp_path: Path, register: str, state: str, note: str):
     root = changed(county_at(tmp_path), REGISTER, (f"{LEDGER}\n", register))

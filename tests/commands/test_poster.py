@@ -53,7 +53,7 @@ def test_a_ledger_on_paper_has_every_figure_of_the_record(addressed: Path, ledge
     assert f"共 {len(rows)} 条，全部列出" in text
     for row in rows:
         figures = [f"{Decimal(row[name]):,.2f}" for name in ("收入", "支出", "结余") if row[name]]
-        assert f"{row['序号']} {row['日期']}" in text
+        assert f"{row['序号']} 2026年9月{int(row['日期'][-2:])}日" in text
         assert " ".join(figures) in text
     assert hashlib.sha256(committed).hexdigest() in text
     assert "网址 https://cunwu.example/qingshi/finance/2026-09/" in text

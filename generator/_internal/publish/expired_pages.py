@@ -148,7 +148,7 @@ def _totals_card(resource: Resource, totals: str, source: str) -> str:
     remarks = "".join(f'<p class="note">{no_break(remark)}</p>' for remark in closed_remarks(resource))
     return (
         '<section class="card flush" data-answer>\n<div class="hero said">\n'
-        f"<p data-sentence>{no_break(dated_sentence(resource, totals))}</p></div>\n"
+        f"<p data-sentence>{no_break(dated_sentence(resource, totals))}</p>\n</div>\n"
         f'<div class="body">\n{source}{remarks}</div>\n</section>'
     )
 

@@ -154,7 +154,7 @@ def test_the_worklist_says_what_an_age_counts_from_and_that_it_cannot_see_the_st
     entries = map(QuestionViews(worklist, Addresses()).entry, worklist.questions)
 
     assert [(entry.state_title, entry.age) for entry in entries] == [
-        ("看不到问过没有", "记录截至 2026 年 11 月 30 日，至今 27 天"),
+        ("看不到问过没有", "记录截至 2026年11月30日，至今 27 天"),
         ("看不到问过没有", "事情过去 299 天"),
     ]
 

@@ -242,6 +242,7 @@ class IdentityView:
 
     hints: TableHints
     is_asked: bool
+    others: tuple[tuple[str, str], ...] = ()
 
 
 def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
@@ -285,7 +286,6 @@ class MappingView:
     """
 
     headings: tuple[tuple[str, str | None], ...]
-    others: tuple[tuple[str, str], ...]
     columns: tuple[str, ...]
     missing: tuple[tuple[str, str, tuple[str, ...], str], ...]
     spellings: tuple[tuple[str, str, str, tuple[str, ...]], ...]
