@@ -155,7 +155,7 @@ def test_matches_are_marked_and_counted(village: Page):
 def test_a_payment_is_found_as_a_sentence(village: Page):
     found = ask(village, "第二次付款").all_inner_texts()
 
-    assert any("9月18日　三组道路硬化第二次付款（项目 2026-02）　支出 12,000 元" in text for text in found)
+    assert any("9月18日，三组道路硬化第二次付款（项目 2026-02），支出 12,000 元" in text for text in found)
 
 
 def test_nothing_is_loaded_before_the_field_is_used(fresh: Page, address: str, sample: Path):
