@@ -129,7 +129,7 @@ def test_the_county_s_feed_tells_the_newest_of_all_villages(config: CountyConfig
     entries = held_to_the_rules(file)
 
     assert file.path == "feed.xml" and len(entries) == NEWEST_OF_COUNTY
-    assert entries[0].findtext(f"{ATOM}title") == "青石村2026年12月 财务收支"
+    assert entries[0].findtext(f"{ATOM}title") == "青石村 2026年12月 财务收支"
     link = entries[0].find(f"{ATOM}link")
     assert link is not None and re.fullmatch(r"v\d/finance/2026-12/", link.attrib["href"])
 

@@ -92,4 +92,5 @@ def test_a_form_has_every_field_that_a_file_must_have_once_and_in_order(name: st
         found = form.strip("\n").split(",")
 
     schemas = (item.schema, *item.parts.values())
-    assert found == [field.name for schema in schemas for field in schema.fields if not field.is_optional]
+    fields = [field for schema in schemas for field in schema.fields]
+    assert found == [field.name for field in fields if item.is_document or not field.is_optional]

@@ -39,7 +39,7 @@ def test_ten_thousands_are_written_out_as_they_were_rounded(value: str, said: st
 
 
 def test_a_figure_stands_beside_its_unit():
-    assert in_unit("12,345.60", "元") == "about ¥12,345.60"
+    assert in_unit("12,345.60", "元") == "¥12,345.60"
     assert in_unit("3.50", "亩") == "3.50 mu"
 
 

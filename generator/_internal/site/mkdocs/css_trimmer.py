@@ -12,7 +12,7 @@ _NEGATION = re.compile(r":not\([^()]*\)")
 _CLASS = re.compile(r"\.(-?[_a-zA-Z][\w-]*)")
 _VARIABLE = re.compile(r"var\(\s*(--[\w-]+)")
 _CLASSES = re.compile(r'class="([^"]*)"')
-_RIGHT_TO_LEFT = "[dir=rtl]"
+_UNUSED_ATTRIBUTES = ("[dir=rtl]", "[data-md-scrolllock]", "[id=__comments]", '[src$="#')
 
 
 # A build trims the same style sheet twice, and the web app does so for each preview.
@@ -65,7 +65,7 @@ def _is_wanted(declaration: str, wanted: Container[str]) -> bool:
 
 
 def _can_match(selector: str, classes: Container[str]) -> bool:
-    if _RIGHT_TO_LEFT in selector:
+    if any(attribute in selector for attribute in _UNUSED_ATTRIBUTES):
         return False
     return all(name in classes for name in _CLASS.findall(_NEGATION.sub("", selector)))
 

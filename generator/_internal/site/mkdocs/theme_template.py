@@ -26,6 +26,7 @@ from generator._internal.site.mkdocs.mkdocs_config import (
 from generator._internal.site.mkdocs.site_menu import NOT_FOUND_PAGE, PASSING_ROBOTS
 from generator._internal.site.mkdocs.theme_folder import (
     SEARCH_SCRIPTS,
+    compact,
     content_of,
     published_name,
     with_digest,
@@ -123,7 +124,7 @@ class ThemeTemplate:
         theme = self.config.theme
         extra_css = "".join(content_of(theme, name).decode() for name in self.config.extra_css)
         for name in dict.fromkeys(_MATERIAL_STYLE.findall(page)):
-            content = trim(content_of(theme, name).decode(), page, extra_css).encode()
+            content = compact(trim(content_of(theme, name).decode(), page, extra_css).encode(), ".css")
             yield File(with_digest(name, content), content)
 
 

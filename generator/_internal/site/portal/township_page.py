@@ -175,7 +175,7 @@ def unpublished_items(village: VillageSummary) -> list[str]:
     items = []
     for one in village.details.unpublished:
         first, last = Period.parse(one.first).title, Period.parse(one.last).title
-        span = last if first == last else _("{first}至 {last}").format(first=first, last=last)
+        span = last if first == last else _("{first}至{last}").format(first=first, last=last)
         span = _("{periods}，更早的也有缺").format(periods=span) if one.lacks_earlier else span
         items.append(_("{text}（{qualifiers}）").format(text=translate_term(one.item), qualifiers=span))
     return items
