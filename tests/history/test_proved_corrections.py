@@ -21,6 +21,7 @@ from generator._internal.history.corrections.county_corrections import (
 )
 from tests.support.pages.corrections import LINE, RIGHT, ROWS
 from tests.support.pages.drawing import ledger
+from tests.support.pages.parsing import Parsed
 from tests.support.pages.public_corrections import SEPTEMBER, VILLAGE, Public
 
 LARGE = (RIGHT[0], "5,办公用品,村集体,银行,办公费,,908.00,92.00")
@@ -237,7 +238,7 @@ def test_the_home_page_calls_a_withdrawn_record_withdrawn(county: Audited):
     (county.county.root / SEPTEMBER).unlink()
     county.step("2026-10-11")
 
-    assert "撤下了2026年9月" in county.content("")
+    assert "撤下了2026年9月" in Parsed(county.content("")).text
 
 
 def test_the_amount_of_a_withdrawn_ledger_says_what_was_added_up(county: Audited):

@@ -8,12 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.auditor import verify
 from generator._internal.commands.county.comment import CommentError, MergeRequest, put_comment
 from generator._internal.publish.http_client import http_request
 from generator._internal.publish.log_file import TimestampError, request_timestamp
 from generator._internal.publish.releases.precompress import gunzip
-from generator._internal.publish.verify import web_reader
+from generator._internal.publish.verify import verify_county, web_reader
 from generator._internal.publish.verify.web_reader import WebReader
 from tests.support.web_answers import Answer, answering
 
@@ -99,7 +98,7 @@ def test_a_packed_page_that_unfolds_without_an_end_is_none(monkeypatch: pytest.M
 
 
 def test_a_manifest_that_names_files_elsewhere_shows_nothing_of_them(tmp_path: Path):
-    read, names, _folder = verify._open_site(str(tmp_path), tmp_path, set())
+    read, names, _folder = verify_county._open_site(str(tmp_path), tmp_path, set())
 
     assert names is not None and not list(names)
     assert read("../../../../../../etc/passwd") is None

@@ -36,7 +36,7 @@ _ARTICLE = re.compile(r"<article.*</article>", re.DOTALL)
 _POSTED = re.compile(r"<br>(.*?)张贴（.*?）</p>")
 _SPENT = re.compile(r"维修养护 ([0-9,]+\.00)")
 _MOVED = re.compile(r"支出 (\S+) → ([^\s；]+)")
-_ANSWER = re.compile(r"<p data-sentence>(.*?)。")
+_ANSWER = re.compile(r"<p[^>]* data-sentence>(.*?)。")
 _PAID = re.compile(r"支出 ([0-9,.]+) (万?)元")
 _LINKED = re.compile(r'(?:href|src)="((?:\.\./)+assets/[^"]*\.(?:css|js))"')
 

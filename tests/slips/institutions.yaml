@@ -39,7 +39,7 @@
   old: "  - {轮次: 首次投票, 职务: 委员, 姓名: 卯氏石榴, 性别: 男, 得票: \"11\", 结果: 未当选}\n"
   new: ""
   code: candidates-few
-  line: "18"
+  line: "19"
   column: 姓名
 - row: "3"
   file: content/qingxi/qingshi/election_meeting/2026-04-18.yaml
