@@ -85,6 +85,12 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
         "isDemo": is_demo,
         **_head(answer, bill, balance),
     }
+    if paid := view.payments:
+        points |= {
+            "heading": _("共 %(count)s，合计") % {"count": paid.rows},
+            "figure": paid.total,
+            "below": [],
+        }
     if view.election:
         points["sentences"] = [sentences[0].replace("：", "：\n").replace("，", "，\n"), *sentences[1:]]
     parts = [
