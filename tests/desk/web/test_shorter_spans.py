@@ -30,7 +30,7 @@ def test_the_desk_asks_about_a_month_and_never_calls_the_next_one_published(desk
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     page = clerk.put_in("名单.csv", LIST.format("10月").encode(), period="2026Q4")
     assert "这一期只有这一次吗" in page.text
-    fields = {name: page.field(name) for name in re.findall(r'name="(\w+\.0)"', page.html)}
+    fields = {name: page.field(name) for name in re.findall(r'name="(\w+\.0)" value=', page.html)}
     assert fields["word.0"] == "只有这一次"
     hand_in(clerk, answer(clerk, page, "words", **fields))
     assert re.search("10月.*只有这一次", supervisor.get(waiting(supervisor)).text)

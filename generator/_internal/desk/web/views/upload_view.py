@@ -242,7 +242,6 @@ class IdentityView:
 
     hints: TableHints
     is_asked: bool
-    others: tuple[tuple[str, str], ...] = ()
 
 
 def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
@@ -290,6 +289,7 @@ class MappingView:
     missing: tuple[tuple[str, str, tuple[str, ...], str], ...]
     spellings: tuple[tuple[str, str, str, tuple[str, ...]], ...]
     is_asked: bool
+    others: tuple[tuple[str, str], ...] = ()
 
 
 def mapping_view(
