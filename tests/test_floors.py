@@ -56,6 +56,7 @@ DOORS = {
     "openpyxl": ("importer.excel_output.workbook",),
     "xlrd": ("formats.sheets.xls_file", "formats.office.xls_text"),
     "PIL": (
+        "site.mkdocs.poster_pdf",
         "privacy.extractors.image_metadata",
         "privacy.redact.clean_image",
         "privacy.redact.render_pdf",

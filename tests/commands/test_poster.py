@@ -10,7 +10,10 @@ from pathlib import Path
 import pypdf
 import pytest
 
+from generator._internal.privacy.redact.clean_receipt import cleaned
+from generator._internal.privacy.redact.receipt_format import ReceiptRejectedError
 from tests.support.cli import cunwu
+from tests.support.receipts import photograph
 from tests.support.sample import copy_sample
 
 
@@ -43,6 +46,12 @@ def ledger(addressed: Path, tmp_path_factory: pytest.TempPathFactory) -> list[st
 
 def texts_of(path: Path) -> list[str]:
     return [page.extract_text() for page in pypdf.PdfReader(path).pages]
+
+
+@pytest.mark.usefixtures("ledger")
+def test_a_cut_off_photograph_is_still_refused_after_a_poster_was_printed():
+    with pytest.raises(ReceiptRejectedError):
+        cleaned(photograph()[:-300])
 
 
 def test_a_ledger_on_paper_has_every_figure_of_the_record(addressed: Path, ledger: list[str]):

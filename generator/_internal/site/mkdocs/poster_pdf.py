@@ -61,5 +61,9 @@ def _weasyprint() -> Any:
                 packages=_SYSTEM
             )
         ) from None
+    from PIL import ImageFile
+
+    # Importing it makes Pillow accept a cut-off picture in the whole process, a receipt too.
+    ImageFile.LOAD_TRUNCATED_IMAGES = False
     logging.getLogger("weasyprint").setLevel(logging.ERROR)
     return weasyprint
