@@ -91,3 +91,14 @@ def test_a_number_that_runs_over_lines_is_found_beside_another_suspicious_line(t
     )
 
     assert found(tmp_path, {"a.html": page}) == [("a.html", 3)]
+
+
+def test_an_attribute_with_a_leak_is_reported_on_every_page_that_repeats_it(tmp_path: Path):
+    harmless, leaking = '<b title="2 元×3 亩">无</b>', f'<b title="{MOBILE}">无</b>'
+    pages = {
+        "a.html": table("备注", harmless),
+        "b.html": table("备注", f"甲{harmless}", f"甲{leaking}"),
+        "c.html": table("备注", f"乙{leaking}", f"{harmless}{MOBILE}"),
+    }
+
+    assert found(tmp_path, pages) == [("b.html", 33), ("c.html", 32), ("c.html", 33)]

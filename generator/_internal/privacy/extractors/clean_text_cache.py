@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
@@ -73,9 +73,11 @@ class CleanTextCache:
         self._pending += [hashes[number] for number in uncached]
         headings, below = self._tables(fragments) if "<t" in text else (set(), set())
         rest = [number for number in uncached if number not in headings and number not in below]
-        for number in (suspicious := self._suspicious(fragments, rest)):
-            fragments[number] = self._narrowed(fragments[number])
-        to_scan = below.union(suspicious)
+        rows = {number: fragments[number] for number in rest if _is_plain_row(fragments[number])}
+        others = {number: fragments[number] for number in rest if number not in rows}
+        for number, markup in (narrowed := self._narrowed(rows)).items():
+            fragments[number] = markup
+        to_scan = below.union(narrowed, self._suspicious(others))
         has_cells = any(_IN_TABLE.search(fragments[number]) for number in to_scan)
         if (
             has_cells
@@ -89,17 +91,23 @@ class CleanTextCache:
             start = number + 1
         return "".join(kept)
 
-    def _narrowed(self, fragment: str) -> str:
-        """Return a row whose text is ruled out as its suspicious attributes, which are scanned singly.
+    def _narrowed(self, rows: Mapping[int, str]) -> dict[int, str]:
+        """Return what is left to scan of table rows, by number.
 
-        Any other fragment stays whole: its text may go on in the next.
+        A row whose text is ruled out leaves its suspicious attributes, which are scanned singly.
         """
-        if not (fragment.startswith("<tr") and fragment.endswith("</tr>\n")) or "\n" in fragment[:-1]:
-            return fragment
-        parts = _TAG.split(fragment)
-        tags = [f"<p{attributes}>" for attributes in filter(self._prefilter_cached, parts[2::3])]
-        del parts[2::3]
-        return fragment if "*" in fragment or self._prefilter("".join(parts)) else "".join([*tags, "\n"])
+        if not self._prefilter("".join(rows.values())):
+            return {}
+        texts, left = {}, {}
+        for number, row in rows.items():
+            parts = _TAG.split(row)
+            tags = [f"<p{attributes}>" for attributes in filter(self._prefilter_cached, parts[2::3])]
+            if tags := [tag for tag in tags if hash(tag) not in self._clean]:
+                self._pending += map(hash, tags)
+                left[number] = "".join([*tags, "\n"])
+            del parts[2::3]
+            texts[number] = "".join(parts)
+        return left | {number: rows[number] for number in self._suspicious(texts)}
 
     def _tables(self, fragments: Sequence[str]) -> tuple[set[int], set[int]]:
         """Return the fragments that open or head a table, and the rows below a heading like 年龄.
@@ -119,11 +127,12 @@ class CleanTextCache:
                 below.update(row for row in range(number + 1, end) if "<td" in fragments[row])
         return set(headings), below
 
-    def _suspicious(self, fragments: Sequence[str], numbers: Sequence[int]) -> Sequence[int]:
+    def _suspicious(self, fragments: Mapping[int, str]) -> Sequence[int]:
         """Return the fragments that the prefilter matches; they are tested in groups, as most are clean.
 
         When only a group of fragments matches, the whole group is returned.
         """
+        numbers = list(fragments)
         suspicious: list[int] = []
         for start in range(0, len(numbers), _BATCH_SIZE):
             batch = numbers[start : start + _BATCH_SIZE]
@@ -131,10 +140,16 @@ class CleanTextCache:
                 suspicious += [number for number in batch if self._prefilter(fragments[number])] or batch
         if suspicious or len(numbers) <= _BATCH_SIZE:
             return suspicious
-        return numbers if self._prefilter("".join([fragments[number] for number in numbers])) else ()
+        return numbers if self._prefilter("".join(fragments.values())) else ()
 
     def settle(self, *, is_clean: bool) -> None:
         """Cache the texts seen since the last call, if their file was clean."""
         if is_clean and len(self._clean) < _MAX_HASHES:
             self._clean.update(self._pending)
         self._pending = []
+
+
+def _is_plain_row(fragment: str) -> bool:
+    """Return whether this is a whole row on one line, without a mask; other text may go on in the next."""
+    is_row = fragment.startswith("<tr") and fragment.endswith("</tr>\n")
+    return is_row and fragment.count("\n") == 1 and "*" not in fragment
