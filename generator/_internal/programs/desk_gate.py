@@ -1,7 +1,8 @@
 """The gate: all that the desk may have done as the server's user.
 
-It may fetch and push as the pusher "desk", and store the copy of its accounts that is backed up. A desk with
-a user of its own hands its request and its standard streams over a Unix socket, which ``serve`` answers.
+It may fetch and push as the pusher "desk", store the copy of its accounts that is backed up, and keep a
+standby running for the hooks of its pushes. A desk with a user of its own hands its request and its standard
+streams over a Unix socket, which ``serve`` answers.
 
     desk_gate.py serve REPOSITORY LISTS ACCOUNTS SOCKET
     desk_gate.py ask SOCKET REQUEST...
@@ -23,7 +24,7 @@ from contextlib import suppress
 from pathlib import Path
 
 COMMAND = (sys.executable, "-I", "-S", __file__)
-IS_READY, LOAD, SAVE = "is-ready", "load", "save"
+IS_READY, LOAD, SAVE, STAND_BY = "is-ready", "load", "save", "stand-by"
 NOT_YET, _REFUSED, _UNREACHABLE = 1, 2, 3
 _GIT_VARIABLES = {"CUNWU_USER": "desk", "GIT_PROTOCOL": "version=2"}
 _POLITELY = ("nice", "-n", "10")
@@ -37,10 +38,14 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
     is_restoring = Path(repository, _RESTORING).exists()
     match request:
         case ["upload-pack" | "receive-pack" as verb, folder] if folder in (repository, lists):
-            return _git(streams, verb, folder)
+            return _git(streams, repository, verb, folder)
+        case [verb] if verb == STAND_BY:
+            # It ends with the desk's end of its input, and says nothing to the desk.
+            quiet = (streams[0], subprocess.DEVNULL, subprocess.DEVNULL)
+            return _call(quiet, repository, sys.executable, "-P", "-m", "generator.cli", "--stand-by")
         case [verb] if verb == IS_READY:
             has_records = ("--git-dir", repository, "rev-parse", "--verify", "--quiet", "HEAD")
-            return NOT_YET if is_restoring else _git(streams, *has_records)
+            return NOT_YET if is_restoring else _git(streams, repository, *has_records)
         case [verb, *_rest] if verb in (LOAD, SAVE) and is_restoring:
             return NOT_YET
         case [verb] if verb == LOAD:
@@ -55,13 +60,19 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
     return _REFUSED
 
 
-def _git(streams: Sequence[int], *words: str) -> int:
+def _git(streams: Sequence[int], repository: str, *words: str) -> int:
+    return _call(streams, repository, "git", "-C", "/", *words)
+
+
+def _call(streams: Sequence[int], repository: str, *command: str) -> int:
     source, output, errors = streams
+    variables = os.environ | _GIT_VARIABLES
+    if sys.platform == "linux":
+        with suppress(OSError):
+            status = Path(repository).stat()
+            variables["CUNWU_STANDBY"] = f"cunwu-{status.st_dev}-{status.st_ino}"
     # A push publishes, which takes both cores for seconds; the pages that people wait for go first.
-    command = [*_POLITELY, "git", "-C", "/", *words]
-    return subprocess.call(
-        command, stdin=source, stdout=output, stderr=errors, env=os.environ | _GIT_VARIABLES
-    )
+    return subprocess.call([*_POLITELY, *command], stdin=source, stdout=output, stderr=errors, env=variables)
 
 
 def _save(path: Path, source: int, size: str) -> int:

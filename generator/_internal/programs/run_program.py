@@ -78,6 +78,14 @@ def run_program(
         raise TimeoutError from None
 
 
+def run_while_alive(command: Sequence[str]) -> None:
+    """Wait for a program whose input stays open, and empty, for as long as this process lives."""
+    with subprocess.Popen(
+        command, stdin=subprocess.PIPE, stderr=subprocess.DEVNULL, env=environment()
+    ) as one:
+        one.wait()
+
+
 def log_program(command: Sequence[str]) -> None:
     """Log, for --verbose, a program and its command; its other words may be names or addresses."""
     if is_verbose():

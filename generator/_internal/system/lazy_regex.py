@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import re
+from functools import cached_property
 from typing import Any, cast
+
+_made: list[re.Pattern[str]] = []
 
 
 class _LazyRegex:
@@ -12,8 +15,12 @@ class _LazyRegex:
 
     def __getattr__(self, name: str) -> Any:
         # Stored on the instance, so later calls go straight to the compiled pattern's method.
-        attribute = vars(self)[name] = getattr(re.compile(self.pattern, self._flags), name)
+        attribute = vars(self)[name] = getattr(self._compiled, name)
         return attribute
+
+    @cached_property
+    def _compiled(self) -> re.Pattern[str]:
+        return re.compile(self.pattern, self._flags)
 
 
 def lazy_regex(pattern: str, flags: int = 0) -> re.Pattern[str]:
@@ -21,4 +28,11 @@ def lazy_regex(pattern: str, flags: int = 0) -> re.Pattern[str]:
 
     Each range of Chinese characters takes milliseconds to compile, and clean records need few patterns.
     """
-    return cast("re.Pattern[str]", _LazyRegex(pattern, flags))
+    _made.append(regex := cast("re.Pattern[str]", _LazyRegex(pattern, flags)))
+    return regex
+
+
+def compile_all() -> None:
+    """Compile the patterns of the modules loaded so far, in a process whose forks would each do it."""
+    for regex in _made:
+        regex.search("")

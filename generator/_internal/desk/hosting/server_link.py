@@ -6,7 +6,7 @@ import sqlite3
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -16,14 +16,14 @@ from generator._internal.desk.hosting.accounts_copy import exchange_accounts
 from generator._internal.desk.hosting.desk_clones import connect_clones, has_clones
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
-from generator._internal.programs.desk_gate import IS_READY, NOT_YET
-from generator._internal.programs.run_program import run_program
+from generator._internal.programs.desk_gate import IS_READY, NOT_YET, STAND_BY
+from generator._internal.programs.run_program import run_program, run_while_alive
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.server.web_server import notice_page
 from generator._internal.system.console import Console
 
 _WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
-_POLL_SECONDS, _COMPARE_SECONDS = 2, 60
+_POLL_SECONDS, _COMPARE_SECONDS, _RESTART_SECONDS = 2, 60, 60
 
 
 def link_to_server(paths: DeskPaths, home_folder: Path, port: int, console: Console) -> Path:
@@ -37,6 +37,7 @@ def link_to_server(paths: DeskPaths, home_folder: Path, port: int, console: Cons
     # Restored accounts are there before anybody signs in.
     problem = _exchange(paths, home_folder, "", console)
     threading.Thread(target=_keep_accounts, args=(paths, home_folder, problem, console), daemon=True).start()
+    threading.Thread(target=_keep_standby, args=(paths,), daemon=True).start()
     return root
 
 
@@ -96,6 +97,14 @@ def _keep_accounts(paths: DeskPaths, home_folder: Path, problem: str, console: C
         if changed != seen or time.monotonic() - compared > _COMPARE_SECONDS:
             seen, compared = changed, time.monotonic()
             problem = _exchange(paths, home_folder, problem, console)
+
+
+def _keep_standby(paths: DeskPaths) -> None:
+    """Have the server keep its program loaded. Without that, pushes only take longer."""
+    while True:
+        with suppress(OSError):
+            run_while_alive([*paths.gate_command(), STAND_BY])
+        time.sleep(_RESTART_SECONDS)
 
 
 def _changed_at(home_folder: Path) -> list[int]:

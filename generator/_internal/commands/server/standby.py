@@ -1,0 +1,48 @@
+"""What a server's standby loads: the code that checks and publishes an ordinary push."""
+
+from __future__ import annotations
+
+import sys
+from importlib import import_module
+from pathlib import Path
+
+from generator._internal import PACKAGE_FOLDER
+from generator._internal.builder.loaded_program import require_unchanged_program
+from generator._internal.model.finding import SetupError
+from generator._internal.programs.standby import stand_by
+from generator._internal.system.lazy_regex import compile_all
+
+# With all that they import. None may start a thread or read a county.
+_MODULES = (
+    *("commands.privacy.privacy", "privacy.scan.scan_git"),
+    *("commands.county.check", "server.push.push_rules", "server.push.pushed_setup"),
+    *("commands.server.deploy", "history.history_index", "formats.office.office_zip"),
+    *("builder.build_county", "builder.village_builder", "builder.portal.portal_renderer"),
+    *("audit.builder.county_audit", "audit.builder.worklist_groups", "audit.flags.read_flags"),
+)
+
+
+def stand_by_for_hooks(name: str) -> None:
+    """Return in a new fork for each command that a hook hands over."""
+    require_unchanged_program(PACKAGE_FOLDER)
+    libraries = _library_stamps()
+
+    def is_current() -> bool:
+        try:
+            require_unchanged_program(PACKAGE_FOLDER)
+        except SetupError:
+            return False
+        return _library_stamps() == libraries
+
+    stand_by(name, _load, is_current)
+
+
+def _load() -> None:
+    for module in _MODULES:
+        import_module(f"generator._internal.{module}")
+    compile_all()
+
+
+def _library_stamps() -> list[int]:
+    """Return when the folders of libraries last changed, as they do with every installation."""
+    return [folder.stat().st_mtime_ns for folder in map(Path, sys.path) if folder.name.endswith("-packages")]

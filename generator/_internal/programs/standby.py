@@ -1,0 +1,127 @@
+"""A standby: a process that has loaded the program, and forks itself to run the commands of others.
+
+A hook's command that finds a standby's name in its environment hands over its words, variables, folder and
+streams, and ends with the fork's exit code. Where no standby takes it, it runs by itself. Each side talks
+only to its own user. This module is loaded before anything else, so it imports only the standard library.
+"""
+
+from __future__ import annotations
+
+import gc
+import marshal
+import os
+import select
+import signal
+import socket
+import sys
+import threading
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from typing import NoReturn
+
+_STREAMS = (0, 1, 2)
+_TAKEN = b"+"
+# More than the system lets one message hold.
+_LONGEST_REQUEST = 1 << 20
+_SIGNALLED = 128
+
+
+def hand_over(name: str) -> None:
+    """Let the standby ``name`` run this process's command, and exit as it did; return if none takes it."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as connection:
+        try:
+            connection.connect(f"\0{name}")
+            if not _is_own_user(connection):
+                return
+            folder = os.open(".", os.O_RDONLY)
+            request = marshal.dumps((_program(), sys.argv[1:], dict(os.environ)))
+            socket.send_fds(connection, [request], [*_STREAMS, folder])
+            if connection.recv(1) != _TAKEN:
+                return
+        except OSError:
+            return
+        # From here on the command may have done something, so it is never run again.
+        raise SystemExit((connection.recv(1) or [_SIGNALLED + signal.SIGKILL])[0])
+
+
+def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]) -> None:
+    """Call ``load``, and return in a new fork for each command, as if that had been started by its asker.
+
+    The standby itself exits when its input ends, when the program no longer ``is_current``, and where the
+    name is taken. Commands that are running go on.
+    """
+    listener = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
+    try:
+        listener.bind(f"\0{name}")
+    except OSError:
+        raise SystemExit(1) from None
+    before = dict(os.environ)
+    load()
+    set_by_modules = dict(os.environ.items() - before.items())
+    gc.freeze()
+    # The system then clears away the forks that have ended.
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    listener.listen()
+    while 0 not in select.select([0, listener.fileno()], [], [])[0] and is_current():
+        with listener.accept()[0] as connection:
+            if _is_own_user(connection) and not os.fork():
+                listener.close()
+                signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+                _take(connection, set_by_modules)
+                return
+    raise SystemExit(0)
+
+
+def _take(connection: socket.socket, set_by_modules: Mapping[str, str]) -> None:
+    """Return in the process that is to run the asker's command; its parent stays to watch it."""
+    request, descriptors, _flags, _address = socket.recv_fds(connection, _LONGEST_REQUEST, len(_STREAMS) + 1)
+    program, words, variables = marshal.loads(request) if request else (None, [], {})  # noqa: S302 (own user)
+    if program != _program():
+        os._exit(0)
+    connection.send(_TAKEN)
+    if command := os.fork():
+        _watch(command, connection)
+    _use_streams_and_folder(descriptors)
+    os.environ.clear()
+    os.environ.update(variables | set_by_modules)
+    sys.argv[1:] = words
+
+
+def _watch(command: int, connection: socket.socket) -> NoReturn:
+    """Send the command's exit code; kill it if its asker is killed, whose locks are then free."""
+
+    def kill_with_asker() -> None:
+        with suppress(OSError):
+            connection.recv(1)
+        with suppress(OSError):
+            os.kill(command, signal.SIGKILL)
+
+    threading.Thread(target=kill_with_asker, daemon=True).start()
+    code = os.waitstatus_to_exitcode(os.waitpid(command, 0)[1])
+    with suppress(OSError):
+        connection.send(bytes([code if code >= 0 else _SIGNALLED - code]))
+    os._exit(0)
+
+
+def _use_streams_and_folder(descriptors: Sequence[int]) -> None:
+    *streams, folder = descriptors
+    os.fchdir(folder)
+    for number, stream in zip(_STREAMS, streams, strict=True):
+        os.dup2(stream, number)
+    for descriptor in descriptors:
+        os.close(descriptor)
+    # The old objects remember what kind of file they were made for.
+    sys.stdin, sys.stdout, sys.stderr = (
+        os.fdopen(number, "w" if number else "r", 1, old.encoding, old.errors, closefd=False)
+        for number, old in zip(_STREAMS, (sys.stdin, sys.stdout, sys.stderr), strict=True)
+    )
+
+
+def _program() -> tuple[str, str]:
+    return sys.prefix, __file__
+
+
+def _is_own_user(connection: socket.socket) -> bool:
+    """Return whether the other end is of this user: a socket without a file has no permissions."""
+    process_user_group = memoryview(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
+    return process_user_group.cast("I")[1] == os.geteuid()
