@@ -1,4 +1,4 @@
-"""Renders a village's whole site in memory, including tables that are not published yet."""
+"""Renders a village's site, or one page of it, in memory, with the tables that are not published yet."""
 
 from __future__ import annotations
 
@@ -16,8 +16,9 @@ from generator._internal.history.kept_histories import KeptHistories
 from generator._internal.history.timeline import VillageHistory
 from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
 from generator._internal.model.frozen import frozen
+from generator._internal.model.period import stem_of
 from generator._internal.model.resource import Package, Publication
-from generator._internal.model.site import Site
+from generator._internal.model.site import Site, page_path
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import look_up, store_of
@@ -29,7 +30,7 @@ from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.period.receipt_list import receipt_paths
 from generator._internal.site.village.related_villages import relatives_of
-from generator._internal.site.village.village_site import village_site
+from generator._internal.site.village.village_site import record_site, village_site
 from generator._internal.site.village_data import load_village
 
 _CACHED_BYTES, _BYTES_OF_ANY = 64 * 1024 * 1024, 100_000
@@ -77,8 +78,16 @@ class Previewer:
         day: date,
         kept_as: object,
         read: Callable[[Village], Package] | None = None,
+        wanted: str = "",
     ) -> dict[str, bytes]:
-        """Return every file of the villages' sites by its path; ``kept_as`` is the cache key."""
+        """Return every file of the villages' sites by its path; ``kept_as`` is the cache key.
+
+        If the page of a changed table is ``wanted``, only that is made: most people look at no other.
+        """
+        if own := [change for change in changes if wanted in _table_pages(change)]:
+            changes, kept_as = own, (kept_as, wanted)
+        else:
+            wanted = ""
         stats = [village_stats(change.village, snapshot.config) for change in changes]
         made_from = (tuple(changes), stats, snapshot.generation, day)
         with self._lock:
@@ -93,7 +102,7 @@ class Previewer:
         def make() -> dict[str, bytes]:
             with self._rendering:
                 sites = [
-                    _render_village(renderers, change, read(change.village), history(change.village), day)
+                    _render(renderers, change, read(change.village), history(change.village), day, wanted)
                     for change in changes
                 ]
             return {path: content for site in sites for path, content in site.items()}
@@ -131,8 +140,18 @@ class Previewer:
         return self._renderers
 
 
-def _render_village(
-    renderers: _SiteRenderers, change: DraftChange, package: Package, history: VillageHistory, day: date
+def _table_pages(change: DraftChange) -> list[str]:
+    stems = ((table.item.name, stem_of(table.period, table.slug)) for table in change.tables)
+    return [page_path(f"{change.village.slug}/{item}/{stem}/") for item, stem in stems]
+
+
+def _render(
+    renderers: _SiteRenderers,
+    change: DraftChange,
+    package: Package,
+    history: VillageHistory,
+    day: date,
+    wanted: str,
 ) -> dict[str, bytes]:
     config, village = renderers.snapshot.config, change.village
     store = store_of(config.settings)
@@ -140,6 +159,10 @@ def _render_village(
     records = check_receipts(staged, config, partial(look_up, store))
     village_data = load_village(records, config, day, history)
     with renderers.lock:
+        for resource in village_data.checked_village.package.resources:
+            if page_path(village_data.resource_url(resource)) == wanted:
+                site = record_site(village_data, renderers.renderer, resource)
+                return {file.path: file.content for file in print_site(renderers.page_renderer, site)}
         site = village_site(
             village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village, day)
         )

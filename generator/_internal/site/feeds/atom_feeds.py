@@ -54,11 +54,10 @@ def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fil
     Feeds leave out lists of persons and held-back records. Dates come from publications.csv and
     corrections, so that the same records give the same bytes on every day.
     """
-    page_by_url = {page.url: page for page in pages if not page.is_passing}
+    page_by_url = {page.url: page for page in pages}
     entries: list[tuple[str, str, str]] = []
-    for resource in searchable(village_data):
-        page = page_by_url.get(village_data.resource_url(resource))
-        if page is not None and not resource.is_held_back:
+    for resource in _announced(village_data):
+        if (page := page_by_url.get(village_data.resource_url(resource))) is not None:
             updated, text = _entry_of(village_data, resource, page)
             entries.append((updated, page.url, text))
     entries.sort(reverse=True)
@@ -84,6 +83,16 @@ def feed_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[Fil
                 title, village.name, feed_id(settings, url), absolute or "../", relative_url, relative_url
             )
             yield feed_file(feed_url(url), header, item_entries, since)
+
+
+def feed_urls(village_data: VillageData) -> list[str]:
+    """Return the addresses of the ``feed_files`` of a village's whole site."""
+    items = dict.fromkeys(resource.item.name for resource in _announced(village_data))
+    return [feed_url(url) for url in (village_data.url, *map(village_data.item_url, items))]
+
+
+def _announced(village_data: VillageData) -> list[Resource]:
+    return [resource for resource in searchable(village_data) if not resource.is_held_back]
 
 
 def newest_posted(titles: Iterable[tuple[str, Mapping[str, Any]]]) -> list[Posted]:

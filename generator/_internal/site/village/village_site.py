@@ -7,12 +7,13 @@ from dataclasses import replace
 
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.languages import Language
+from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.site.community_terms import own_terms
 from generator._internal.site.downloads.data_package import ResourceFiles, package_file, publish_resource
 from generator._internal.site.downloads.data_zip import zipped_package
 from generator._internal.site.entitlement.entitlement_page import entitlement_page
-from generator._internal.site.feeds.atom_feeds import feed_files
+from generator._internal.site.feeds.atom_feeds import feed_files, feed_urls
 from generator._internal.site.feeds.correction_feeds import correction_feed
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_page
 from generator._internal.site.households.households_page import household_lines, own_figures_file
@@ -74,6 +75,15 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
             *own_figures_file(village_data),
         ),
     )
+
+
+def record_site(village_data: VillageData, renderer: Renderer, resource: Resource) -> Site:
+    """Return a site with one record's page, which prints as it does in the whole site; feeds are empty."""
+    published = publish_resource(village_data, resource)
+    with own_terms(village_data):
+        page, nav = period_page(village_data, renderer, resource, published), _nav(village_data)
+    feeds = tuple(File(url, b"") for url in feed_urls(village_data))
+    return Site(site_name(village_data), village_data.url, nav, (page,), feeds)
 
 
 def village_sites(

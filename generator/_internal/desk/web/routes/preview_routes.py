@@ -82,7 +82,8 @@ def file(kind: str, key: str, path: str) -> Response:
     elif content is None:
         changes, cache_key = _changes(context, kind, key)
         day = context.day(snapshot)
-        content = context.previewer.files(changes, snapshot, day, cache_key, context.package_of).get(name)
+        files = context.previewer.files(changes, snapshot, day, cache_key, context.package_of, name)
+        content = files.get(name)
     if content is None:
         page = render_template(
             "problem.html.j2",
