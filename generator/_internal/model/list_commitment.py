@@ -20,6 +20,9 @@ COUNTED_UNITS = ("人", "户")
 _FEWEST_HOUSEHOLDS = 5
 # Each further column doubles the spellings to try.
 _MOST_RESPELT = 5
+# Roots by the hash of their salt and rows: the desk checks a village at every step of a hand-in.
+_roots: dict[bytes, str] = {}
+_MOST_ROOTS = 5_000
 
 
 @frozen
@@ -139,7 +142,13 @@ def root_of(table: Table, salt: bytes) -> str:
     """Return the root over all rows in their order, each cell as written."""
     names = [field.name for field in table.schema.fields if field.name in table.texts]
     rows = list(zip(*(table.texts[name] for name in names), strict=True)) if names else []
-    return root_over(_leaves(salt, _json_rows(rows)), empty=salt)
+    lines = _json_rows(rows)
+    key = sha256(b"\n".join([salt.hex().encode(), *lines])).digest()
+    if (root := _roots.get(key)) is None:
+        if len(_roots) >= _MOST_ROOTS:
+            _roots.clear()
+        root = _roots[key] = root_over(_leaves(salt, lines), empty=salt)
+    return root
 
 
 def _leaves(salt: bytes, rows: Iterable[bytes]) -> Iterator[bytes]:
