@@ -90,6 +90,34 @@ def test_a_correction_is_served_and_logged_once(county, capsys):
     assert told(capsys) is Outcome.PUBLISHED
 
 
+def test_the_audit_site_follows_the_public_page_and_cannot_keep_it_back(county, capsys):
+    def is_audited() -> bool:
+        return any("青石村" in page.read_text("utf-8") for page in corrections.rglob("*.html"))
+
+    corrections = county.root / "site-audit/corrections"
+    assert corrections.is_dir() and not is_audited()
+    shutil.rmtree(corrections)
+    corrections.touch()
+    county.correct()
+
+    assert county.deploy() == (Outcome.PUBLISHED, 1)
+    assert NEW in county.page(MONTH) and "审计页没有更新" in capsys.readouterr().err
+
+    corrections.unlink()
+    assert county.deploy() == (Outcome.UNCHANGED, 0)
+    assert is_audited()
+
+
+def test_a_publication_leaves_no_village_for_the_next_to_build(county, capsys):
+    county.correct()
+    county.deploy()
+    capsys.readouterr()
+
+    county.deploy()
+
+    assert "生成 0 个网站" in capsys.readouterr().out
+
+
 def test_a_table_with_an_error_is_held_back_and_the_rest_is_published(county, capsys):
     ledger = f"{NEIGHBOUR}/finance/2026-08.csv"
     county.edit(ledger, "1000.00", "1000.0o")

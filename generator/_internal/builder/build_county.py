@@ -79,6 +79,7 @@ def run_build(
     lock_timeout: float = LOCK_TIMEOUT,
     notify: Callable[[str], None] = lambda text: None,
     today: date | None = None,
+    has_audit_site: bool = True,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the day ``as_of``; raises SetupError.
 
@@ -86,7 +87,7 @@ def run_build(
     ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
     the same folder is waited for, ``lock_timeout`` seconds at most. ``notify`` receives notices for the
     operator. ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever
-    ``as_of`` says.
+    ``as_of`` says. Unless it ``has_audit_site``, that is left to the next build.
     """
 
     def run_steps() -> BuildReport:
@@ -105,7 +106,7 @@ def run_build(
                 del jobs
                 build.collect_findings()
                 log_step(_("生成县的门户和审计页"))
-                build.write_portal()
+                build.write_portal(has_audit_site=has_audit_site)
             return build.report
 
     with build_lock(paths.states, lock_timeout=lock_timeout, notify=notify):
@@ -246,7 +247,7 @@ class _Build:
             report.warnings += site.warnings
             report.reminders += site.reminders
 
-    def write_portal(self) -> None:
+    def write_portal(self, *, has_audit_site: bool) -> None:
         """Write the county's portal and the audit site."""
         paths, state = self._paths, self._roots[0].state
         context = PortalContext(
@@ -265,9 +266,11 @@ class _Build:
         villages = list(self._portal_villages())
         lists = self._roots[-1].state
         lists_head = lists.head if lists and lists.head != context.head else ""
-        front, flags = self._audit_step.write_worklist(
-            self._config, self._county, context, self._flags, lists_head
-        )
+        front, flags = None, WriteResult({}, 0, 0)
+        if has_audit_site:
+            front, flags = self._audit_step.write_worklist(
+                self._config, self._county, context, self._flags, lists_head
+            )
         written = write_portal(self._config, self._county, villages, context, self._sites, self._cache, front)
         self.report.changed += written.changed + flags.changed
         self.report.removed += written.removed + flags.removed

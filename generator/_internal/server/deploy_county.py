@@ -1,4 +1,4 @@
-"""The steps from a commit to the served page: fetch, scan, build, verify, switch, log, sweep.
+"""The steps from a commit to the served page: fetch, scan, build, verify, switch, log, audit site, sweep.
 
 The first publication of a day examines everything, later ones only what is new. Clones of earlier versions
 look for the words in ``FORMER_SENTENCES``, so those must stay.
@@ -81,8 +81,11 @@ class Verbs(Protocol):
     def scan(self, since: str) -> bool:
         """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
 
-    def build(self, *, is_whole: bool) -> BuildReport:
+    def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
         """Build the site."""
+
+    def finish_build(self) -> None:
+        """Build the audit site, and the villages that a new line of the log concerns; it prints nothing."""
 
     def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
         """Return the codes of the mismatches between ``site``, the log and the history."""
@@ -111,6 +114,7 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
             try:
                 run.publish(clone)
             finally:
+                run.finish_build()
                 # What was erased must go, whether or not anything is published.
                 run.sweep(clone)
     if job.is_staged and run.exit_code and run.outcome.is_served:
@@ -143,6 +147,7 @@ class _Deployment:
     def __init__(self, job: DeployJob, verbs: Verbs, console: Console) -> None:
         self.job, self.verbs, self.console = job, verbs, console
         self.outcome, self.exit_code = Outcome.STARTED, 0
+        self._owes_audit_site = False
 
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises _StepError only while the site is as it was."""
@@ -251,7 +256,9 @@ class _Deployment:
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("没有生成，见上面"), title=_("生成")):
-            report = self.verbs.build(is_whole=is_whole)
+            # A pipeline shows nothing before it ends.
+            report = self.verbs.build(is_whole=is_whole, has_audit_site=self.job.is_pipeline)
+        self._owes_audit_site = not self.job.is_pipeline
         if report.failures:
             self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
             self.exit_code = CRASHED
@@ -338,6 +345,16 @@ class _Deployment:
         if clone.origin:
             with self.step(failure):
                 push_lines(job.root, "origin", f"refs/heads/{job.branch}")
+
+    def finish_build(self) -> None:
+        """Build what no reader waits for, and what the next publication would have to wait for."""
+        try:
+            with self.step(_("审计页没有更新，见上面")):
+                if self._owes_audit_site:
+                    self.verbs.finish_build()
+        except _StepError as error:
+            self.console.warn(str(error))
+            self._fail()
 
     def sweep(self, clone: WorkClone) -> None:
         """Remove old commits, releases and copies after a new erasure, and again each night."""

@@ -46,12 +46,12 @@ def write_portal(
     context: PortalContext,
     sites: BuiltSites,
     cache: CacheDatabase,
-    worklist: str = "",
+    worklist: str | None = "",
 ) -> WriteResult:
     """Write the portal, the theme's assets and the audit site, each only where its inputs changed.
 
     The villages' sites must be written already: the portal's search reads their titles from there.
-    ``worklist`` is the content with which the audit site opens.
+    ``worklist`` is the content with which the audit site opens; with None that site is left as it is.
     """
     unbuilt = (f"{village.slug} {village.leftovers}" for village in villages if village.leftovers)
     failed = [village for village in county.villages if village.slug in context.unbuilt]
@@ -66,11 +66,13 @@ def write_portal(
     pages = digest_of(summaries, roots, day) if config.settings.has_downloads else summaries
     inputs = {
         PORTAL: digest_of(pages, roots, json.dumps(context.facts())),
-        AUDIT: digest_of(summaries, day, worklist),
+        AUDIT: digest_of(summaries, day, worklist or ""),
     }
     folders = {PORTAL: context.site, AUDIT: context.audit}
     intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stats)}
     stale = [name for name in folders if name not in intact or sites.get(name).source_digest != inputs[name]]
+    if worklist is None and AUDIT in stale:
+        stale.remove(AUDIT)
     if not stale:
         return WriteResult({}, 0, 0)
     manifest, portal = partial(_manifest, villages, context), sites.get(PORTAL)
@@ -99,7 +101,7 @@ def write_portal(
     renderer = PortalRenderer(config, county.townships, unpacked, context, aggregates.remember, failed)
     results = []
     for name in stale:
-        groups, downloads = renderer.portal() if name == PORTAL else (renderer.board(worklist), {})
+        groups, downloads = renderer.portal() if name == PORTAL else (renderer.board(worklist or ""), {})
         built = BuiltSite(inputs[name], context.as_of, summary=pack_text(json.dumps({"pages": pages})))
         target = SiteTarget(name, folders[name], sites)
         results.append(

@@ -105,6 +105,7 @@ def build_and_report(
     as_of: date | None = None,
     wait: float = LOCK_TIMEOUT,
     is_whole: bool = False,
+    has_audit_site: bool = True,
 ) -> BuildReport:
     """Build what changed, and print and return the report."""
     started = time.monotonic()
@@ -126,6 +127,7 @@ def build_and_report(
         lock_timeout=wait,
         notify=lambda text: click.echo(text, err=True),
         today=effective_date(None, None),
+        has_audit_site=has_audit_site,
     )
     clear_expired_posters(root)
     print_report(report, time.monotonic() - started)
@@ -136,6 +138,21 @@ def build_and_report(
     else:
         crash_marker.unlink(missing_ok=True)
     return report
+
+
+def build_quietly(root: Path, executor: BuildExecutor) -> None:
+    """Build again what ``build_and_report`` has just reported on."""
+    from generator._internal.audit.builder.county_audit import AUDIT_STEP
+    from generator._internal.builder.build_county import run_build
+
+    run_build(
+        root,
+        BuildPaths.below(root),
+        as_of=lambda settings: effective_date(None, settings.as_of),
+        audit_step=AUDIT_STEP,
+        executor=executor,
+        today=effective_date(None, None),
+    )
 
 
 def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:

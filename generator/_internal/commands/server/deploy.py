@@ -11,7 +11,7 @@ from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.config_cache import load_county
 from generator._internal.builder.workers.executors import ProcessPool
 from generator._internal.commands.common_options import TERMINAL, effective_date, root_option
-from generator._internal.commands.county.build import build_and_report
+from generator._internal.commands.county.build import build_and_report, build_quietly
 from generator._internal.commands.server.publish import publish_and_report
 from generator._internal.commands.server.publish_common import publish_options
 from generator._internal.formats.ocr.reader import use_models
@@ -72,8 +72,12 @@ class JobVerbs:
         scope = [f"--range={since}..HEAD"] if since else [f"--exclude={name}" for name in NOT_SCANNED]
         return _passes(scan, self.job.root, *scope)
 
-    def build(self, *, is_whole: bool) -> BuildReport:
-        return build_and_report(self.job.root, ProcessPool(os.cpu_count() or 1), is_whole=is_whole)
+    def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
+        pool = ProcessPool(os.cpu_count() or 1)
+        return build_and_report(self.job.root, pool, is_whole=is_whole, has_audit_site=has_audit_site)
+
+    def finish_build(self) -> None:
+        build_quietly(self.job.root, ProcessPool(os.cpu_count() or 1))
 
     def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
         from generator._internal.commands.auditor.verify import print_verification
