@@ -1,4 +1,4 @@
-# Lint, types and every test, on a bare Debian: `make test` installs what it needs.
+# Lint, types and the tests, on a bare Debian: `make test` installs what it needs.
 name: test
 on:
   pull_request:
