@@ -46,13 +46,15 @@ class RegisterVersions:
         self._parsed: dict[bytes, _Rows] = {}
 
     def arrivals(self, lines: Sequence[Publication]) -> Iterator[tuple[int, Arrival]]:
-        """Yield, by its line in the file, when each correction among ``lines`` entered the register."""
-        for line in lines:
-            row = (
-                (self._rows(self._content) or {}).get(line.line)
-                if line.kind == RegisterKind.CORRECTED
-                else None
-            )
+        """Yield, by its line in the file, when each correction among ``lines`` entered the register.
+
+        A preview's line is not in the file yet, and has the number 0: it comes with the next publication.
+        """
+        for line in (line for line in lines if line.kind == RegisterKind.CORRECTED):
+            if not line.line:
+                yield 0, Arrival("", PublicVersion(0, self._as_of, self._as_of, "", self._path), True)
+                continue
+            row = (self._rows(self._content) or {}).get(line.line)
             if row is None:
                 continue
             versions = self._timeline.of(self._path)
