@@ -106,6 +106,8 @@ def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(c
         target = "/".join([*depth.rstrip("/").split("/")[:-up], link.replace("../", "")])
         assert clerk.get(target).status == 200, link
     assert "预览里只有这几个村" in clerk.get(base + "zhuyuan/").text
+    framed = clerk.client.get(base, headers={"Host": clerk.host, "Sec-Fetch-Dest": "iframe"})
+    assert "预览里只有这几个村" in framed.text
 
 
 def test_a_role_is_asked_for_and_a_display_that_ends_before_it_begins_is_refused(clerk: Clerk):

@@ -9,7 +9,7 @@ import mimetypes
 import re
 from collections.abc import Sequence
 
-from flask import Blueprint, Response, redirect, render_template, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.access_control import PREVIEW_POLICY
@@ -64,7 +64,9 @@ def of_submission(name: str) -> str:
 
 @preview.get("/preview/<kind>/<key>/")
 def start(kind: str, key: str) -> AnyResponse:
-    """Redirect to the page that embeds a preview."""
+    """Redirect to the page that embeds a preview; inside its frame this is the county's own page."""
+    if request.headers.get("Sec-Fetch-Dest") == "iframe":
+        return _not_previewed()
     if kind == UPLOAD:
         return redirect(url_for("submit.show", key=key))
     return redirect(url_for("preview.of_submission", name=key))
@@ -85,18 +87,22 @@ def file(kind: str, key: str, path: str) -> Response:
         files = context.previewer.files(changes, snapshot, day, cache_key, context.package_of, name)
         content = files.get(name)
     if content is None:
-        page = render_template(
-            "problem.html.j2",
-            title=_("这里没有这一页"),
-            advice=_("预览里只有这几个村；公开以后，别的村和县的页面照常能打开。请返回上一页。"),
-        )
-        return Response(page, 404, mimetype="text/html")
+        return _not_previewed()
     media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
     if media_type == "text/html":
         content = _WORKER.sub(b"", content)
     response = Response(content, mimetype=media_type)
     response.headers["Content-Security-Policy"] = PREVIEW_POLICY
     return response
+
+
+def _not_previewed() -> Response:
+    page = render_template(
+        "problem.html.j2",
+        title=_("这里没有这一页"),
+        advice=_("预览里只有这几个村；公开以后，别的村和县的页面照常能打开。请返回上一页。"),
+    )
+    return Response(page, 404, mimetype="text/html")
 
 
 def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftChange], object]:
