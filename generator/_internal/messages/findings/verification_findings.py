@@ -167,7 +167,7 @@ VERIFICATION: dict[str, Wording] = {
     # The repository
     "history-rewritten": Wording(
         N_("日志第 {number} 条登记过的这个版本，仓库的历史里找不到，也没有清除记录说明"),
-        N_("历史可能被改写过；请向管理员索要说明，并保存现在的日志"),
+        N_("先用 git pull 取回再核对。仍然找不到，历史可能被改写过：请向管理员索要说明，并保存现在的日志"),
         example="finance/2026-09.csv | number=1",
     ),
     "purge-unsigned": Wording(
