@@ -256,6 +256,14 @@ def verified_lines(work: Path) -> tuple[int, list[tuple[str, int | None, str]]]:
     return done.exit_code, [(one["file"], one["line"], one["code"]) for one in found]
 
 
+def test_a_clone_that_has_not_pulled_is_told_so_once_and_accused_of_nothing(copy: Path):
+    root = copy / "county"
+    git(root, "reset", "--hard", git(root, "rev-list", "--max-parents=0", "HEAD").strip())
+    (root / LOG).write_bytes((copy / "older.jsonl").read_bytes())
+
+    assert verified(copy) == (1, [(LOG, "history-behind")])
+
+
 def test_a_rewritten_history_is_seen(copy: Path):
     root = copy / "county"
     first = git(root, "rev-list", "--max-parents=0", "HEAD").strip()

@@ -165,9 +165,14 @@ VERIFICATION: dict[str, Wording] = {
         example="xi/data/welfare-list-2025q4-elderly.sealed.yaml",
     ),
     # The repository
+    "history-behind": Wording(
+        N_("网站最近 {count} 次公开的记录，这份仓库里还没有，没法核对"),
+        N_("请用 git pull 取回，再核对一次。仍然没有，历史可能被改写过：请向管理员索要说明"),
+        example="disclosure-log.jsonl | count=2",
+    ),
     "history-rewritten": Wording(
         N_("日志第 {number} 条登记过的这个版本，仓库的历史里找不到，也没有清除记录说明"),
-        N_("先用 git pull 取回再核对。仍然找不到，历史可能被改写过：请向管理员索要说明，并保存现在的日志"),
+        N_("历史可能被改写过；请向管理员索要说明，并保存现在的日志"),
         example="finance/2026-09.csv | number=1",
     ),
     "purge-unsigned": Wording(

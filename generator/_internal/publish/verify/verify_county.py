@@ -56,6 +56,7 @@ from generator._internal.publish.verify.verify_site import (
     verify_shown,
     verify_site,
     verify_versions,
+    with_lag_told_once,
 )
 from generator._internal.publish.verify.web_reader import WebReader
 from generator._internal.system.packed_paths import PackedPaths
@@ -138,10 +139,11 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     )
     if options.tsa_certificate is not None:
         findings += verify_timestamps(entries, read, options.tsa_certificate, notes.append)
-    if site and log is not None:
-        findings += verify_local_log(root, log)
-    if is_county and not options.skips_history:
-        findings += _check_history(root, entries, notes, skipped)
+    of_clone = list(verify_local_log(root, log)) if site and log is not None else []
+    if not is_county or options.skips_history:
+        findings += of_clone
+    else:
+        findings += with_lag_told_once([*of_clone, *_check_history(root, entries, notes, skipped)], entries)
         if options.skips_lists:
             skipped.append(_("没有逐行核对名单"))
         else:

@@ -16,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import islice
 from pathlib import Path
+from typing import cast
 
 from generator._internal.git.purge.purge_record import is_named
 from generator._internal.history.public_versions import is_record
@@ -198,6 +199,22 @@ def verify_local_log(root: Path, published: bytes) -> Iterator[Finding]:
                 yield from verify_clone(file.read(), published)
     except OSError:
         return
+
+
+def with_lag_told_once(findings: Sequence[Finding], entries: Sequence[LogEntry]) -> list[Finding]:
+    """Return ``findings`` with one error for all that a clone lacks of publications later than its own log.
+
+    It stays an error: a repository that was wound back looks like one that has not pulled.
+    """
+    behind = next((finding for finding in findings if finding.code == "log-behind"), None)
+    if behind is None:
+        return list(findings)
+    count = cast("int", behind.facts["count"])
+    later = [entry.number for entry in entries[-count:]]
+    others = [finding for finding in findings if finding.facts.get("number") not in later]
+    if len(others) == len(findings):
+        return others
+    return [Finding.of("history-behind", one.place, count=count) if one is behind else one for one in others]
 
 
 def verify_head(entries: Sequence[LogEntry], head: str, display_path: str = LOG) -> Iterator[Finding]:
