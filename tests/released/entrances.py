@@ -1,4 +1,4 @@
-"""The verbs, options and desk routes of the package; ``entrances-3.txt`` is what 88cd3edd had."""
+"""The package's verbs, options and desk routes; ``entrances-*.txt`` are those of 88cd3edd and ca2d3983."""
 
 from __future__ import annotations
 

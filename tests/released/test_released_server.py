@@ -129,8 +129,11 @@ def test_the_release_s_pipeline_script_publishes_and_pushes_its_log_with_today_s
     assert git(tmp_path / "host.git", "show", f"main:{LOG}").count("\n") == 3
 
 
-def test_a_server_of_the_third_release_publishes_before_and_after_it_is_installed_again(tmp_path: Path):
-    office = ReleasedOffice(tmp_path, "88cd3edd")
+@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983"])
+def test_a_later_release_s_server_publishes_before_and_after_it_is_installed_again(
+    tmp_path: Path, release: str
+):
+    office = ReleasedOffice(tmp_path, release)
     office.replace_program()
 
     before = office.shell(f"{CORRECT}; git push")

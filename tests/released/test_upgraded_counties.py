@@ -1,4 +1,4 @@
-"""The county of each release is upgraded and published; ``counties/make.sh`` tells what two of them hold."""
+"""The county of each release is upgraded and published; ``counties/make*.sh`` tell what they hold."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 from generator.cli import verbs
 from tests.released.entrances import route_lines, verb_lines
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import Desk
+from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
 from tests.support.git.repositories import Repo
 from tests.support.once import made_once
@@ -64,13 +64,15 @@ def edit(path: Path, old: str, new: str) -> None:
 
 
 @pytest.mark.parametrize("release", COUNTIES)
-def test_log_seals_and_site_verify(county: Path):
+def test_log_seals_and_site_verify(county: Path, release: str):
+    lines = 3 if release == "ca2d3983" else 2
+
     done = cunwu("verify", "../www/current", "--all", cwd=county)
 
-    assert done.returncode == 0 and "日志 2 条" in done.stdout, done.stdout
+    assert done.returncode == 0 and f"日志 {lines} 条" in done.stdout, done.stdout
 
 
-@pytest.mark.parametrize("release", ["e191634", "88cd3edd"])
+@pytest.mark.parametrize("release", ["e191634", "88cd3edd", "ca2d3983"])
 def test_sound_records_are_neither_withdrawn_nor_corrected(county: Path):
     assert "state=held" not in (county / "disclosure-log.jsonl").read_text("utf-8")
     assert corrections(county) == []
@@ -83,6 +85,17 @@ def test_pages_keep_their_addresses_the_list_its_names_and_the_month_the_bank_s_
     assert [address for address in addresses if not (county / "../www/current" / address).is_file()] == []
     assert "田某甲" in page(county, "subsidy/2026Q3--elderly")
     assert "已与银行对账" in page(county, "finance/2026-08")
+
+
+@pytest.mark.parametrize("release", ["ca2d3983"])
+def test_files_as_saved_keep_their_pages_and_their_bytes(county: Path, tmp_path: Path):
+    addresses = (COUNTIES["ca2d3983"] / "addresses.txt").read_text("utf-8").split()
+    released = unpack_county("ca2d3983", tmp_path).root
+    records = [path.relative_to(released) for path in released.glob("content/*/*/*/*")]
+
+    assert [address for address in addresses if not (county / "../www/current" / address).is_file()] == []
+    assert len(records) == 16
+    assert [path for path in records if (county / path).read_bytes() != (released / path).read_bytes()] == []
 
 
 @pytest.mark.parametrize("release", ["88cd3edd"])
@@ -103,13 +116,16 @@ def test_a_closed_flag_stays_closed_with_its_answer(county: Path):
 
 
 @pytest.fixture
-def desk(tmp_path: Path) -> Desk:
+def desk(release: str, tmp_path: Path) -> Desk:
     (tmp_path / "desk").mkdir()
+    if (home := COUNTIES[release] / "desk").is_dir():
+        shutil.copytree(home, tmp_path / "desk", dirs_exist_ok=True)
     with closing(sqlite3.connect(tmp_path / "desk/accounts.sqlite")) as database:
-        database.executescript((COUNTIES["88cd3edd"] / "accounts.sql").read_text("utf-8"))
-    return Desk(unpack_county("88cd3edd", tmp_path).root, tmp_path / "desk")
+        database.executescript((COUNTIES[release] / "accounts.sql").read_text("utf-8"))
+    return Desk(unpack_county(release, tmp_path).root, tmp_path / "desk")
 
 
+@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983"])
 def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     clerk, auditor = desk.browser(), desk.browser()
 
@@ -119,8 +135,23 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
 
 
-def test_every_released_verb_option_and_route_is_still_there(desk: Desk):
-    released = set((RELEASED / "entrances-3.txt").read_text("utf-8").splitlines())
+@pytest.mark.parametrize("release", ["ca2d3983"])
+def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
+    supervisor = desk.browser()
+    supervisor.sign_in("supervisor")
+    (address,) = set(re.findall(r'href="(/done/\w+)#\w+">去签字', supervisor.get("/").html))
+    asked = supervisor.get(address)
+    days = {name: asked.field(name) for name in ("posted_from", "posted_to", "place")}
+
+    supervisor.follow(supervisor.post(f"{address}/posting", days | {"passphrase": PASSWORD}))
+
+    register = (desk.context.root / VILLAGE / "publications.csv").read_text("utf-8")
+    assert re.search(",2026-10,.*,2026-11-22,2026-12-07,村口公开栏,", register)
+
+
+@pytest.mark.parametrize(("release", "number"), [("88cd3edd", 3), ("ca2d3983", 4)])
+def test_every_released_verb_option_and_route_is_still_there(desk: Desk, number: int):
+    released = set((RELEASED / f"entrances-{number}.txt").read_text("utf-8").splitlines())
 
     assert released - {*verb_lines(verbs), *route_lines(desk.app)} == set()
 

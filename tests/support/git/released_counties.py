@@ -13,14 +13,19 @@ COUNTIES = {
     "e191634": RELEASED,
     "172c05c": RELEASED / "counties/172c05c",
     "88cd3edd": RELEASED / "counties/88cd3edd",
+    "ca2d3983": RELEASED / "counties/ca2d3983",
+    "ca2d3983-doubtful": RELEASED / "counties/ca2d3983-doubtful",
 }
 
 
 def unpack_county(release: str, work: Path) -> Repo:
     """Return the county of ``release`` in ``work/county``, with its private folder beside it."""
     repo = Repo(work / "county")
-    history = (COUNTIES[release] / "county.fast-export").read_bytes()
-    subprocess.run(["git", "fast-import", "--quiet"], input=history, cwd=repo.root, check=True)
+    if (bundle := COUNTIES[release] / "county.bundle").is_file():
+        repo.git("fetch", "--quiet", "--update-head-ok", str(bundle), "main:main")
+    else:
+        history = (COUNTIES[release] / "county.fast-export").read_bytes()
+        subprocess.run(["git", "fast-import", "--quiet"], input=history, cwd=repo.root, check=True)
     repo.git("reset", "--quiet", "--hard")
     lay(COUNTIES[release] / "private", work / "county-private/content")
     return repo
