@@ -206,6 +206,39 @@ def test_the_ends_of_the_month_and_days_outside_it_are_not_asked_about(village, 
     assert village.marked() == ["2026-01"]
 
 
+@pytest.mark.parametrize(
+    "note",
+    [
+        "利　　率,0.35,账户状态,正常",
+        "年息：0.35",
+        "账户等级,7",
+        "浮动比例：1.25,柜 台：0731",
+        "期 初 余 额,5000000.00",
+    ],
+)
+def test_what_the_head_says_of_the_account_is_no_missing_line(village, note):
+    village.bring(export(ROWS, note))
+
+    assert village.marked() == ["2026-01"]
+
+
+@pytest.mark.parametrize(
+    ("head", "foot"),
+    [
+        ("账面结存,77123.50", ""),
+        ("明　　细,37", ""),
+        ("说明：本表37笔", ""),
+        ("流水,37,笔", ""),
+        ("截止金额,人民币,77123.50", ""),
+        ("77123.50", ""),
+        ("", "轧差：77123.50"),
+    ],
+)
+def test_a_figure_that_may_be_a_sum_or_a_count_is_asked_about(village, head, foot):
+    with pytest.raises(BankError, match="有一个数，程序看不懂"):
+        village.bring(export([*ROWS, foot], head))
+
+
 def test_a_month_that_is_not_over_takes_no_statement(village):
     with pytest.raises(BankError, match="2026年1月还没有过完"):
         village.bring(export(ROWS), Override.WHOLE, today=date(2026, 1, 31))

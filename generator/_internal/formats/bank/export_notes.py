@@ -27,8 +27,8 @@ _ASIDE_OF_LABEL = lazy_regex(r"\[[A-Za-z .'()/-]*\]|\((?:人民币)?[元笔]\)")
 _DAY = r"((?:19|20)\d\d(?:[-/.年]\d\d?[-/.月]\d\d?日?|\d{4}))(?!\d)"
 _SPAN = lazy_regex(rf"(?<!\d){_DAY}(?: [\d:]+)?[\s|]*[-~—–至到]+[\s|]*{_DAY}")
 _BOUND = lazy_regex(rf"(?:起始|开始|结束|终止|截止)(?:日期?|时间)[\s:|]*{_DAY}")
-_NUMBER = lazy_regex(r"(?<!对方)(?:[账帐]\s*号|卡\s*号|账户(?!.{0,2}余额))[^\d|]{0,6}\|?\s*(\d[\d *-]{5,}\d)")
-_HOLDER = lazy_regex(r"(?<!对方)(?:户\s*名|(?:账户|客户|单位)名称)[\s:|]*([^\s|]+)")
+_NUMBER = lazy_regex(r"(?<!对方)(?:[账帐卡]号|账户(?!.{0,2}余额))[^\d|]{0,6}\|?\s*(\d[\d *-]{5,}\d)")
+_HOLDER = lazy_regex(r"(?<!对方)(?:户名|(?:账户|客户|单位)名称)[\s:|]*([^\s|]+)")
 _PAGE = lazy_regex(
     r"第\s*(\d+)\s*页[\s,/|]*共\s*(\d+)\s*页"
     r"|(?:第|页[码次数]?[\s:|]*|(?i:page)[\s:]*|(?<![^|]))(\d{1,3})\s*(?:/|of)\s*(\d{1,3})(?![\d/])"
@@ -42,6 +42,11 @@ _LABELLED = lazy_regex(
     r"(?:[号码员]|电话|热线|致电|拨打|客服|机构|网点|利率|时间|日期|期间|月份|年度|地址|开户行|户名|名称|币[种别]|次数)+"
     r"[\s:|]*[^\s|;]+"
 )
+# A value behind its label. Unless one of them speaks of money, lines or pages, it describes the account.
+_PAIR = lazy_regex(r"[\u4e00-\u9fff]{2,}\s*[:|][\s|]*[^\s|;]*\d[^\s|;]*(?:[\s|]+[笔条页元])?")
+_MEASURED = lazy_regex("[额余结存款金资币元收支入出借贷付取发生计总共累初末前上笔条页张行项数录细]")
+# Forms spread a short label over the width of a long one.
+_SPREAD = lazy_regex(r"(?<![\u4e00-\u9fff])[\u4e00-\u9fff](?: +[\u4e00-\u9fff])+(?![\u4e00-\u9fff])")
 
 
 def beside_labels(rows: Sequence[Sequence[Cell]]) -> list[Cell]:
@@ -60,7 +65,8 @@ def cell_text(cell: Cell) -> str:
 def row_text(cells: Sequence[Cell]) -> str:
     """Return the filled cells between bars, without translations and units of their labels."""
     text = "|".join(cell_text(cell) for cell in cells if not cell.is_blank)
-    return _ASIDE_OF_LABEL.sub("", unicodedata.normalize("NFKC", text))
+    text = _ASIDE_OF_LABEL.sub("", unicodedata.normalize("NFKC", text))
+    return _SPREAD.sub(lambda label: label[0].replace(" ", ""), text)
 
 
 def _stated_name(label: str, unit: str) -> str:
@@ -76,7 +82,7 @@ def _stated_name(label: str, unit: str) -> str:
     return f"{name} count" if is_count else name if re.search("[总计额](?!.*数)", label) else ""
 
 
-def read_note(export: Export, cells: Sequence[Cell], row: int) -> bool:
+def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool) -> bool:
     """Note what a row outside the lines says, and return whether it states a figure."""
     text = row_text(cells)
     if not re.search("[本当]日|日小?计|小计", text):
@@ -96,6 +102,8 @@ def read_note(export: Export, cells: Sequence[Cell], row: int) -> bool:
     text = without_days(_NUMBER.sub("#", text))
     for pattern in (_PAGE, _ASIDE, _LABELLED):
         text = pattern.sub("#", text)
+    if is_head:
+        text = _PAIR.sub(lambda pair: pair[0] if _MEASURED.search(pair[0]) else "#", text)
     if "本页" in text or "小计" in text:
         text = re.sub(r"\d+[\s|]*[笔条]|[笔条]数[\s:|]*\d+", "#", text)
     for cell in () if "年累计" in text else re.split(r"(?<=[\d#])\|", text):

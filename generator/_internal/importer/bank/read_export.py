@@ -72,7 +72,7 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
                 depth, columns = found
             elif day is None and (labelled := beside_labels(grid.rows[number : number + 2])):
                 depth, cells = 2, labelled
-                read_note(export, cells, number + 2)
+                read_note(export, cells, number + 2, is_head=not columns)
             elif any(not cell.is_blank for cell in cells):
                 _read_row(export, cells, number, day, columns)
             said = cells if day is None else [cells[at] for at in columns.get("currency", ())]
@@ -207,7 +207,8 @@ def _read_row(export: Export, cells: Sequence[Cell], number: int, day: date | No
             export.state("out", expense or ZERO)
             taken = (columns["income"][0], columns["expense"][0])
             cells = [cell for at, cell in enumerate(cells) if at not in taken]
-        if not read_note(export, cells, number + 1) and amount and not any(map(_SUBTOTAL.search, labels)):
+        is_stating = read_note(export, cells, number + 1, is_head=not columns)
+        if not is_stating and amount and not any(map(_SUBTOTAL.search, labels)):
             raise BankError(_("第 {line} 行有金额，却读不出日期，请用银行导出的原件").format(line=number + 1))
     if day is not None:
         export.serials.update(int(text) for text in texts("serial") if text.isdecimal())
