@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -215,6 +216,30 @@ def test_options_that_mean_nothing_are_a_mistake_of_use(root, sheet, options, re
     assert done.returncode == 2
     assert reason in done.stderr
     assert not (root / MARCH).exists()
+
+
+@pytest.mark.parametrize(
+    ("name", "slug"),
+    [
+        ("2026-Q1", ""),
+        ("finance-2026-Q1", ""),
+        ("2026-1-3", ""),
+        ("2026Q1-Bank", "--bank"),
+        (f"2026Q1--{'a' * 41}", ""),
+        ("2026Q1--Cash", "--cash"),
+    ],
+)
+def test_whatever_a_sheet_is_called_check_accepts_the_names_that_import_gives(root, tmp_path, name, slug):
+    rows = "2026-01-01,上月结转,52000,\n2026-02-15,收承包费,8000,\n2026-03-20,修水渠,,3200\n"
+    sheet = save(tmp_path / f"{name}.csv", f"日期,摘要,收入,支出\n{rows}".encode())
+    folder = (root / MARCH).parent
+    shutil.rmtree(folder, ignore_errors=True)
+
+    done = cunwu("import", sheet, "--root", root, "--village", "xi", "--item", "finance")
+
+    assert done.returncode == 0, done.stdout
+    assert sorted(path.stem for path in folder.iterdir()) == [f"2026-0{month}{slug}" for month in (1, 2, 3)]
+    assert cunwu("check", "--root", root).returncode == 0
 
 
 def test_a_file_that_there_is_not_is_a_mistake_of_use(root):

@@ -20,13 +20,14 @@ from generator._internal.formats.cells.title_dates import (
 )
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Township, Village, distinct_names
 from generator._internal.system.lazy_regex import lazy_regex
 
 _EXPORTED = lazy_regex(
-    r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|[qh][1-4])?)(?:--?(?P<slug>[a-z0-9][a-z0-9-]*))?",
-    re.IGNORECASE,
+    r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|-?[qh][1-4])?)"
+    # A number behind a single dash belongs to the date, unless the name is a download's.
+    r"(?:(?:--|-(?(item)|(?=[a-z])))(?P<slug>[a-z0-9][a-z0-9-]*))?"
 )
 _SOME_VILLAGE = lazy_regex(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
 _IN_VILLAGE = lazy_regex(
@@ -119,20 +120,21 @@ class TableFileName:
 
 def read_file_name(file_stem: str, county_index: CountyIndex) -> TableFileName:
     """Return the parts of ``file_stem``, all empty for a name that a clerk made up."""
-    match = _EXPORTED.fullmatch(file_stem)
+    match = _EXPORTED.fullmatch(file_stem.lower())
     if match is None:
         return TableFileName()
+    period_text = re.sub("-(?=[QH])", "", match["period"].upper())
     try:
-        period = Period.parse(match["period"].upper())
+        period, slug = read_stem(stem_of(Period.parse(period_text), match["slug"] or ""))
     except ValueError:
         return TableFileName()
-    wanted = (match["item"] or "").lower()
+    wanted = match["item"] or ""
     item = next(
         (name for name in county_index.items if name.replace("_", "-") == wanted.replace("_", "-")), ""
     )
     if wanted and not item:
         return TableFileName()
-    return TableFileName(item, period, match["slug"] or "")
+    return TableFileName(item, period, slug)
 
 
 def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
