@@ -15,7 +15,9 @@ import pytest
 from generator._internal.commands.common_options import TERMINAL, effective_date
 from generator._internal.commands.server.deploy import JobVerbs
 from generator._internal.git.remote.push_outcome import STATUS, Outcome, lacks_backup, read_outcome
+from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.publish.log_file import commit_log
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
 from generator._internal.server.deploy_county import DeployJob, deploy_county
 from generator._internal.system.file_lock import file_lock
@@ -88,6 +90,49 @@ def test_a_correction_is_served_and_logged_once(county, capsys):
     assert [county.deploy(), county.deploy()] == [(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)]
     assert NEW in county.page(MONTH) and county.is_logged() and county.page(LOG).count("\n") == 2
     assert told(capsys) is Outcome.PUBLISHED
+
+
+@pytest.mark.parametrize("is_pipeline", [False, True])
+@pytest.mark.parametrize("checkout", ["-b draft", "-b draft --track origin/main", "--detach"])
+def test_a_draft_is_not_pushed_to_the_main_branch(county, capsys, checkout: str, is_pipeline: bool):
+    before = county.git("ls-remote", "origin")
+    county.git("checkout", "--quiet", *checkout.split())
+    county.correct()
+
+    assert county.deploy(is_pipeline=is_pipeline) == (Outcome.UNLOGGED, 1)
+    assert county.git("ls-remote", "origin") == before
+    assert "这里不是 main 分支，没有向 origin 推送" in capsys.readouterr().err
+
+
+def test_a_draft_that_follows_the_main_branch_is_not_pushed_with_its_log(county):
+    before = county.git("ls-remote", "origin")
+    county.git("checkout", "--quiet", "-b", "draft", "--track", "origin/main")
+    county.correct()
+
+    with pytest.raises(HaltError, match="这里不是 main 分支"):
+        commit_log(county.root, 1)
+
+    assert county.git("ls-remote", "origin") == before
+
+
+def test_a_pipeline_without_a_branch_pushes_its_log_and_says_so(county, capsys):
+    county.correct()
+    county.git("push", "--quiet", "origin", "main")
+    county.git("checkout", "--quiet", "--detach")
+    county.git("branch", "--quiet", "--delete", "main")
+    county.git("update-ref", "refs/remotes/origin/main", "HEAD~1")
+
+    assert county.deploy(is_pipeline=True) == (Outcome.PUBLISHED, 0)
+    assert county.is_logged() and "已推送到 origin 的 main 分支" in capsys.readouterr().out
+
+
+def test_the_main_branch_may_have_another_name_in_a_clone(county):
+    county.git("branch", "--quiet", "--set-upstream-to", "origin/main")
+    county.git("branch", "--move", "master")
+    county.correct()
+
+    assert county.deploy() == (Outcome.PUBLISHED, 0)
+    assert county.is_logged()
 
 
 def test_the_audit_site_follows_the_public_page_and_cannot_keep_it_back(county, capsys):

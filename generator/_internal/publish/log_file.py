@@ -7,7 +7,7 @@ A "record" here is a data file, or the file that documents a purge (a rewrite of
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
@@ -15,6 +15,7 @@ from pathlib import Path
 from generator._internal.git.init_repository import author_options
 from generator._internal.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator._internal.git.purge.purge_record import ALLOWED, read_purge_record, verify_record
+from generator._internal.git.queries import resolve_commit
 from generator._internal.git.remote.remote_sync import remote_of, upstream_branch, with_prompts
 from generator._internal.git.run_git import git_error_message, git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import Signer
@@ -266,17 +267,20 @@ def request_timestamp(line: bytes, address: str) -> bytes:
     return token
 
 
-def commit_log(root: Path, number: int) -> bool:
+def commit_log(root: Path, number: int, tell: Callable[[str], None] = lambda _told: None) -> bool:
     """Commit the log up to line ``number`` and push it; return False where the push fails.
 
-    Raises SetupError where git will not commit.
+    Raises SetupError where git will not commit, and on a draft that follows the main branch.
     """
     commit_lines(root, number)
     branch = git_output(root, "symbolic-ref", "--quiet", "HEAD")
     remote = remote_of(root, branch) if branch else None
+    if branch is None or remote is None:
+        return True
+    upstream = upstream_branch(root, branch)
+    require_own_commits(root, remote, upstream)
     try:
-        if branch is not None and remote is not None:
-            push_lines(root, remote, upstream_branch(root, branch))
+        tell(push_lines(root, remote, upstream))
     except HaltError:
         return False
     return True
@@ -292,14 +296,38 @@ def commit_lines(root: Path, number: int) -> None:
         )
 
 
-def push_lines(root: Path, remote: str, upstream: str) -> None:
-    """Push the log's commit, rebased onto any that arrived meanwhile; raises HaltError."""
+def require_own_commits(root: Path, remote: str, upstream: str) -> None:
+    """Raise HaltError if a push from here would bring a draft's commits to the branch ``upstream``."""
+    name, branch = upstream.removeprefix("refs/heads/"), git_output(root, "symbolic-ref", "--quiet", "HEAD")
+    if branch is None:
+        # A pipeline checks out no branch. Beyond the branch's commits it may have only those of the log.
+        tips = [f"^{tip}" for tip in (upstream, f"refs/remotes/{remote}/{name}") if resolve_commit(root, tip)]
+        is_own = not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", ":/", f":!{_FILES}")
+    elif resolve_commit(root, upstream):
+        is_own = branch == upstream
+    else:
+        # A clone may have a name of its own for the branch.
+        is_own = upstream_branch(root, branch) == upstream
+    if not is_own:
+        problem = _(
+            "这里不是 {branch} 分支，没有向 {remote} 推送。"
+            "只是试看的，请在合并以前撤掉登记公开日志的那个提交；要正式发布，请先并进 {branch}，在那里运行"
+        )
+        raise HaltError(problem.format(branch=name, remote=remote))
+
+
+def push_lines(root: Path, remote: str, upstream: str) -> str:
+    """Push the log's commit, rebased onto any that arrived meanwhile, and return what to tell of it.
+
+    Raises HaltError.
+    """
     # The server's hook must not publish again for this commit.
     environment = with_prompts() | {"CUNWU_PUBLISHING": "1"}
     for _try in range(_TRIES):
         push = try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment)
         if not push.returncode:
-            return
+            told = _("这里的提交和公开日志都已推送到 {remote} 的 {branch} 分支")
+            return told.format(remote=remote, branch=upstream.removeprefix("refs/heads/"))
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
         if try_git(root, *author_options(root, _("发布")), *pull, extra=with_prompts()).returncode:
             try_git(root, "rebase", "--abort")

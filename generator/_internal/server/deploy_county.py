@@ -25,7 +25,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log
-from generator._internal.publish.log_file import commit_lines, push_lines
+from generator._internal.publish.log_file import commit_lines, push_lines, require_own_commits
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
@@ -343,8 +343,11 @@ class _Deployment:
             else _("公开日志没有推送回去；请管理员在 {folder} 里推送").format(folder=job.root)
         )
         if clone.origin:
+            main = f"refs/heads/{job.branch}"
+            with self.step(_("公开日志没有推送回去，见上面")):
+                require_own_commits(job.root, "origin", main)
             with self.step(failure):
-                push_lines(job.root, "origin", f"refs/heads/{job.branch}")
+                self.console.say(push_lines(job.root, "origin", main))
 
     def finish_build(self) -> None:
         """Build what no reader waits for, and what the next publication would have to wait for."""

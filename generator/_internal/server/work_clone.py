@@ -67,7 +67,7 @@ class WorkClone:
 
     def reset_to(self, branch: str) -> None:
         """Move to the newest commit: a job that waited or runs again has an older log, or purged data."""
-        run_git(self.root, "fetch", "--quiet", "origin", f"refs/heads/{branch}")
+        run_git(self.root, "fetch", "--quiet", "origin", f"+refs/heads/{branch}:refs/remotes/origin/{branch}")
         if not reaches(self.root, "HEAD", "FETCH_HEAD"):
             run_git(self.root, "reset", "--quiet", "--hard", "FETCH_HEAD")
 

@@ -115,7 +115,7 @@ def print_publication(done: PublishResult, tsa_url: str = "") -> None:
 
 def push_log(root: Path, number: int) -> None:
     """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
-    if commit_log(root, number):
+    if commit_log(root, number, click.echo):
         click.echo(_("公开日志已经登记到仓库"))
         return
     click.echo(
