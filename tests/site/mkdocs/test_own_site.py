@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import os
 import re
 import subprocess
@@ -12,9 +13,13 @@ from pathlib import Path
 from urllib.parse import unquote, urljoin
 
 import pytest
+from PIL import Image, ImageSequence
+from pypdf import PdfReader, PdfWriter
+from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, RectangleObject
 
 from generator._internal.builder.county_appearance import read_county_appearance
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.privacy.redact.clean_own_file import shown_content
 from generator._internal.scaffold.template_files import current_files
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean, written
@@ -102,6 +107,77 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     assert dead_links(site, own, *pages) == set()
     assert not [name for name in site if "notes" in name]
     assert dead_links(tree(county / "site-audit"), "index.html", own) == set()
+
+
+def decision(mark: dict[str, str] | None = None, pages: int = 1) -> bytes:
+    """Return a PDF whose first page has a black box over one of its two words."""
+    writer = PdfWriter()
+    font = {"/Type": "/Font", "/Subtype": "/Type1", "/BaseFont": "/Helvetica"}
+    page, drawing = writer.add_blank_page(300, 200), DecodedStreamObject()
+    drawing.set_data(b"BT /F 12 Tf 20 170 Td (Decided) Tj 80 -70 Td (Covered) Tj ET 0 g 90 80 120 50 re f")
+    page.replace_contents(drawing)
+    page[NameObject("/Resources")] = entries({"/Font": {"/F": font}})
+    if mark:
+        writer.add_annotation(0, entries(mark) | {NameObject("/Rect"): RectangleObject((10, 10, 60, 60))})
+    for _page in range(pages - 1):
+        writer.add_blank_page(300, 200)
+    writer.write(file := io.BytesIO())
+    return file.getvalue()
+
+
+def entries(values: dict) -> DictionaryObject:
+    return DictionaryObject(
+        {NameObject(key): entries(x) if isinstance(x, dict) else NameObject(x) for key, x in values.items()}
+    )
+
+
+@pytest.mark.slow
+def test_linked_pdfs_and_pictures_are_published_without_what_they_hide(county: Path):
+    written(county, "docs/about.md", "[决定](decision.pdf) ![照片](photo.jpg)")
+    changed(county, "mkdocs.yml", ("logo.svg", "logo.png"))
+    (county / "docs/decision.pdf").write_bytes(decision(pages=21))
+    camera = Image.Exif()
+    camera[0x0110] = "Pocket camera"
+    Image.new("RGB", (1800, 30), "navy").save(county / "docs/photo.jpg", exif=camera)
+    logo = Image.new("RGBA", (8, 8), (200, 10, 10, 0))
+    logo.putpixel((1, 1), (0, 90, 0, 255))
+    logo.save(county / "docs/logo.png")
+
+    assert build(county).returncode == 0
+
+    pages = PdfReader(county / "site/decision.pdf").pages
+    assert (len(pages), pages[0].extract_text().split()) == (21, ["Decided"])
+    assert b"Pocket camera" not in (county / "site/photo.jpg").read_bytes()
+    with Image.open(county / "site/photo.jpg") as photo:
+        assert (photo.format, photo.size) == ("JPEG", (1800, 30))
+    with Image.open(next(county.glob("site/logo.*.png"))) as shown:
+        assert sorted(shown.getcolors()) == [(1, (0, 90, 0, 255)), (63, (0, 0, 0, 0))]
+
+
+@pytest.mark.parametrize("form", ["GIF", "PNG", "WEBP"])
+def test_an_animation_keeps_its_frames_and_loses_what_follows_them(tmp_path: Path, form: str):
+    first, second = (Image.new("RGB", (8, 8), colour) for colour in ("black", "white"))
+    first.save(file := io.BytesIO(), form, save_all=True, append_images=[second], duration=[100, 300], loop=0)
+    (tmp_path / "banner").write_bytes(file.getvalue() + b"left over")
+
+    content = shown_content(tmp_path / "banner")
+
+    with Image.open(io.BytesIO(content)) as shown:
+        frames = [
+            (x.convert("L").getpixel((0, 0)), x.info["duration"]) for x in ImageSequence.Iterator(shown)
+        ]
+        assert (shown.format, frames, b"left over" in content) == (form, [(0, 100), (255, 300)], False)
+
+
+@pytest.mark.parametrize("verb", ["build", "check"])
+def test_a_linked_pdf_that_cannot_be_cleaned_is_refused(county: Path, verb: str):
+    written(county, "docs/about.md", "[决定](decision.pdf)")
+    (county / "docs/decision.pdf").write_bytes(decision({"/Subtype": "/Stamp"}))
+
+    done = cunwu(verb, "--root", county, "--workers", "1")
+
+    assert done.returncode == 3 and re.search("decision.pdf：.*图章画不出来", done.stderr)
+    assert not (county / "site/decision.pdf").exists()
 
 
 def test_a_new_county_has_the_folders_that_mkdocs_asks_for(tmp_path: Path):

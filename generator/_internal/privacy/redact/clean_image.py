@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import io
 import warnings
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
-from PIL import Image, ImageCms, ImageDraw, ImageOps
+from PIL import Image, ImageCms, ImageDraw, ImageOps, ImageSequence
 
 from generator._internal.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
@@ -19,6 +20,7 @@ LONGEST_SIDE = 1_600
 PIXEL_LIMIT = 89_478_485  # Pillow's own: beyond it, a file of a few kB may be made to fill the memory
 _TARGET_BYTES = 200_000
 _QUALITIES = (82, 74, 66, 58, 50)
+_ILLUSTRATION_QUALITY, _CLEAR_FRAME = 88, 2
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 _WHITE = (255, 255, 255)
 _SIXTEEN_BITS = 257
@@ -30,6 +32,43 @@ def clean_image(content: bytes, bars: Sequence[Bar] = ()) -> bytes:
     Pixels under ``bars`` become black. An animation gives its first frame. Raises ReceiptRejectedError for an
     unreadable or oversized picture.
     """
+    with _opened(content) as image:
+        return _encoded(_blacked_out(_normalised(image), bars))
+
+
+def clean_illustration(content: bytes) -> bytes:
+    """Return only what a picture shows, in its own format and size; raises as ``clean_image`` does.
+
+    A page was laid out with it, so what was transparent or moved still does.
+    """
+    with _opened(content) as image:
+        form, buffer = (image.format or "").replace("MPO", "JPEG"), io.BytesIO()
+        frames, durations = [], []
+        for frame in [image] if form == "JPEG" else ImageSequence.Iterator(image):
+            frames.append(_visible_pixels(ImageOps.exif_transpose(frame)))
+            durations.append(frame.info.get("duration", 0))
+        options: dict[str, object] = {"quality": _ILLUSTRATION_QUALITY}
+        if len(frames) > 1:
+            options |= {"save_all": True, "append_images": frames[1:], "duration": durations}
+            options |= {"loop": image.info["loop"]} if "loop" in image.info else {}
+            options |= {"disposal": _CLEAR_FRAME} if form == "GIF" else {}
+        frames[0].save(buffer, form, **options)
+        return buffer.getvalue()
+
+
+def _visible_pixels(image: Image.Image) -> Image.Image:
+    """Return a copy without metadata, and without the colours of its transparent pixels."""
+    is_opaque = not image.has_transparency_data
+    shown = _in_srgb(image) if is_opaque else image.convert("RGBA")
+    copy = Image.new(shown.mode, shown.size)
+    copy.paste(
+        shown, mask=None if is_opaque else shown.getchannel("A").point(lambda alpha: 255 * (alpha > 0))
+    )
+    return copy
+
+
+@contextmanager
+def _opened(content: bytes) -> Iterator[Image.Image]:
     Image.init()  # a format that is asked for by name is not looked for where it is not yet loaded
     try:
         with warnings.catch_warnings():
@@ -38,7 +77,7 @@ def clean_image(content: bytes, bars: Sequence[Bar] = ()) -> bytes:
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 if image.width * image.height > PIXEL_LIMIT:
                     raise _too_many_pixels(image.width * image.height)
-                return _encoded(_blacked_out(_normalised(image), bars))
+                yield image
     except Image.DecompressionBombError:
         raise _too_many_pixels(2 * PIXEL_LIMIT) from None
     except ReceiptRejectedError:

@@ -15,7 +15,7 @@ from generator._internal.privacy.redact.receipt_format import Bar, ReceiptReject
 KIND = "pdf"
 PAGE_LIMIT = 20
 SIZE_LIMIT = 5_000_000
-_PICTURES_LIMIT = 4_500_000
+_TEXT_BYTES = 500_000  # of the limit, for what a PDF holds besides its pictures
 # The keys needed to draw a page. Notes, forms, scripts and attachments are under other keys or belong to the
 # document, which is not copied.
 _PAGE_CONTENT_KEYS = frozenset(
@@ -34,7 +34,7 @@ _TRANSPARENCY_KEYS, _QUALITY = frozenset(("/SMask", "/Mask", "/ImageMask")), 75
 _JPEG, _JPEG_FILTER = b"\xff\xd8\xff", "/DCTDecode"
 
 
-def clean_pdf(content: bytes) -> bytes:
+def clean_pdf(content: bytes, *, most_pages: int = PAGE_LIMIT, most_bytes: int = SIZE_LIMIT) -> bytes:
     """Return only what the pages of a PDF show; the same input gives the same bytes.
 
     Raises ReceiptRejectedError for a PDF that is encrypted, damaged, too long, too large or cannot be drawn.
@@ -46,10 +46,10 @@ def clean_pdf(content: bytes) -> bytes:
         if reader.is_encrypted and not reader.decrypt(""):
             raise ReceiptRejectedError("attach-encrypted")
         pages = len(reader.pages)
-        if pages > PAGE_LIMIT:
-            raise ReceiptRejectedError("attach-pages", count=pages, limit=PAGE_LIMIT)
+        if pages > most_pages:
+            raise ReceiptRejectedError("attach-pages", count=pages, limit=most_pages)
         cleaned = _copy_pages(reader) if pages else b""
-        if cleaned and (pictures := flattened(content, cleaned, most_bytes=_PICTURES_LIMIT)):
+        if cleaned and (pictures := flattened(content, cleaned, most_bytes=most_bytes - _TEXT_BYTES)):
             cleaned = _copy_pages(PdfReader(io.BytesIO(pictures)))
     except ReceiptRejectedError:
         raise
@@ -58,8 +58,8 @@ def clean_pdf(content: bytes) -> bytes:
         raise ReceiptRejectedError("attach-encrypted" if is_locked else "attach-damaged") from error
     if not cleaned:
         raise ReceiptRejectedError("attach-damaged")
-    if len(cleaned) > SIZE_LIMIT:
-        raise ReceiptRejectedError("attach-too-large", limit=SIZE_LIMIT // 1_000_000)
+    if len(cleaned) > most_bytes:
+        raise ReceiptRejectedError("attach-too-large", limit=most_bytes // 1_000_000)
     return cleaned
 
 

@@ -25,6 +25,7 @@ from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.redact.clean_own_file import shown_content
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
 from generator._internal.privacy.scan.scan_folder import scan_entries
@@ -72,13 +73,20 @@ class PrivacyGate:
         return leaks
 
     def leaks_of_setup(self) -> list[Leak]:
-        """Return the leaks in the county's settings, theme, schemas and own pages."""
+        """Return the leaks in the county's settings, theme, schemas and own pages.
+
+        Raises SetupError for a PDF or picture of those pages that cannot be cleaned.
+        """
         root = self._config.root
         folders = [root / name for name in _SETUP_FOLDERS if (root / name).is_dir()]
         own = MkDocsFile(root)
         paths = [*own.files.values(), *([root / FILE] if own.menu or own.copyright else [])]
         others = [path for path in paths if not any(map(path.is_relative_to, folders))]
-        return self._scan_paths([*folders, *others], self._offices(None))
+        leaks = self._scan_paths([*folders, *others], self._offices(None))
+        if not any(leak.is_error for leak in leaks):
+            for path in own.files.values():
+                shown_content(path)
+        return leaks
 
     def leaks_beside(self, county: County) -> list[Leak]:
         """Return the leaks in files that lie in the content roots but in no village."""

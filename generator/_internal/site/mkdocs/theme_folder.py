@@ -15,6 +15,7 @@ from generator._internal.config.own_site.primary_colour import colour_rules
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import File
+from generator._internal.privacy.redact.clean_own_file import shown_content
 
 if TYPE_CHECKING:
     from mkdocs.theme import Theme
@@ -66,14 +67,15 @@ def content_of(theme: Theme, name: str) -> bytes:
     source = source_of(theme, name)
     if source is None:
         raise SetupError(_("找不到 {file}，请把它放进 docs 文件夹").format(file=name), file=FILE)
-    content = source.read_bytes()
+    is_ours = source.is_relative_to(PACKAGE_THEME)
+    content = source.read_bytes() if is_ours else shown_content(source)
     if _DIGEST.sub("", name) == _FIRST_SCRIPT:
         for script in TAP_SCRIPTS:
             content = content.replace(f'"{script}"'.encode(), f'"{published_name(theme, script)}"'.encode())
     if _DIGEST.sub("", name) == STYLE:
         content += content_of(theme, "assets/own_site.css") if theme.get("has_own_site") else b""
         content += colour_rules(theme["colour"]).encode() if theme.get("colour") else b""
-    return compact(content, source.suffix) if source.is_relative_to(PACKAGE_THEME) else content
+    return compact(content, source.suffix) if is_ours else content
 
 
 @lru_cache(maxsize=32)
