@@ -148,12 +148,11 @@ def test_an_uncheckable_file_is_an_error_among_records_and_a_warning_elsewhere(t
     assert tally.unchecked == 3
 
 
-def test_a_file_beyond_the_limit_is_named_and_its_beginning_read(tmp_path: Path):
+def test_a_file_beyond_the_limit_is_named_and_not_opened(tmp_path: Path):
     write(tmp_path, a_dot_txt=f"{PHONE} " + "x" * 5_000)
 
     assert places(tmp_path, limits=Limits(file_bytes=1_000)) == [
-        ("a.txt", None, None, "too-large", "unreadable"),
-        ("a.txt", None, None, "raw", "mobile"),
+        ("a.txt", None, None, "too-large", "unreadable")
     ]
 
 

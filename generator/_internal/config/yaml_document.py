@@ -6,7 +6,8 @@ import re
 from collections.abc import Container
 from typing import Any
 
-from generator._internal.config.yaml_result import Lines, YamlText
+from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
+from generator._internal.model.size_limits import YAML_LIMIT, in_megabytes
 
 _DEPTH = 8
 _QUOTED = r"\"[^\"\\\n]*\"|'[^'\n]*'"
@@ -36,6 +37,9 @@ def read_yaml(text: str, known: Container[str] | None = None) -> YamlText:
     Duplicate keys, anchors, aliases, several documents, custom tags and deep nesting are problems. An empty
     plain scalar and ``~`` read as "". ``known`` are the allowed keys; they help to diagnose mistakes.
     """
+    if len(text) > YAML_LIMIT:
+        facts = in_megabytes(len(text.encode(errors="replace")), YAML_LIMIT)
+        return YamlText(None, {}, (YamlProblem("file-too-large", 1, facts),))
     if "\r" in text:
         text = text.replace("\r\n", "\n").replace("\r", "\n")
     plain = read_plain(text)

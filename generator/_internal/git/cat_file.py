@@ -17,10 +17,11 @@ from generator._internal.git.run_git import (
     start_git,
 )
 from generator._internal.model.finding import SetupError
+from generator._internal.model.size_limits import TABLE_LIMIT
 
 # Reading asks a remote only for what a partial clone lacks.
 _FETCHING = re.compile(rb"read from remote|unable to access")
-_MAX_BYTES = 32 * 1024 * 1024
+_CHUNK = 1 << 20
 # Left to itself git keeps every pack that it has read in memory, and 96 MB of unpacked versions besides.
 _MEMORY_OPTIONS = (
     "-c",
@@ -29,6 +30,8 @@ _MEMORY_OPTIONS = (
     "core.packedGitLimit=32m",
     "-c",
     "core.deltaBaseCacheLimit=16m",
+    "-c",
+    "core.bigFileThreshold=16m",
 )
 
 
@@ -37,19 +40,31 @@ def next_object(answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
 
     None where git says that there is no such object, and at the end of the answer.
     """
-    return _object_after(answer.readline(), answer)
-
-
-def _object_after(line: bytes, answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
-    header = line.split()
-    # Git repeats the name of a missing object, and the name may hold spaces.
-    if len(header) != 3 or not header[2].isdigit():
+    if (header := _header(answer.readline())) is None:
         return None
-    content = answer.read(int(header[2]))
-    if len(content) < int(header[2]):
-        raise SetupError(corruption_message(header[0].decode()))
+    name, kind, size = header
+    return name, kind, _content(answer, name, size)
+
+
+def _header(line: bytes) -> tuple[str, bytes, int] | None:
+    words = line.split()
+    # Git repeats the name of a missing object, and the name may hold spaces.
+    return (words[0].decode(), words[1], int(words[2])) if len(words) == 3 and words[2].isdigit() else None
+
+
+def _content(answer: IO[bytes], name: str, size: int) -> bytes:
+    content = answer.read(size)
+    if len(content) < size:
+        raise SetupError(corruption_message(name))
     answer.read(1)
-    return header[0].decode(), header[1], content
+    return content
+
+
+def _skip(answer: IO[bytes], name: str, size: int) -> None:
+    for _chunk in range(size // _CHUNK):
+        if len(answer.read(_CHUNK)) < _CHUNK:
+            raise SetupError(corruption_message(name))
+    _content(answer, name, size % _CHUNK)
 
 
 class BlobReader:
@@ -59,7 +74,7 @@ class BlobReader:
     what ``run_program.environment`` takes.
     """
 
-    def __init__(self, folder: Path, *, most: int | None = _MAX_BYTES, in_hook: bool = False) -> None:
+    def __init__(self, folder: Path, *, most: int | None = TABLE_LIMIT, in_hook: bool = False) -> None:
         self._folder = folder
         self._most = most
         self._in_hook = in_hook
@@ -90,10 +105,15 @@ class BlobReader:
 
         Raises SetupError where the repository is damaged: unreadable must not pass for missing.
         """
+        found = self.read_within((blob, self._most) for blob in blobs)
+        return (content if isinstance(content, bytes) else None for content in found)
+
+    def read_within(self, blobs: Iterable[tuple[str, int | None]]) -> Iterator[bytes | int | None]:
+        """Yield as ``read_all`` does, but only the size of a blob that exceeds the limit paired with it."""
         process = self._ensure_process()
         assert process.stdin is not None
         assert process.stdout is not None
-        for blob in blobs:
+        for blob, most in blobs:
             try:
                 process.stdin.write(f"{blob}\n".encode())
                 process.stdin.flush()
@@ -103,13 +123,16 @@ class BlobReader:
             if not line:
                 # Git exits at an unreadable object, but answers "missing" for an absent one.
                 raise self._damaged(blob)
-            found = _object_after(line, process.stdout)
-            if found is None:
+            if (header := _header(line)) is None:
                 self._require_readable()
-            if found is None or found[1] != b"blob":
                 yield None
+                continue
+            name, kind, size = header
+            if kind == b"blob" and (most is None or size <= most):
+                yield _content(process.stdout, name, size)
             else:
-                yield found[2] if self._most is None or len(found[2]) <= self._most else None
+                _skip(process.stdout, name, size)
+                yield size if kind == b"blob" else None
 
     def _damaged(self, blob: str) -> SetupError:
         """End git, which gave up at ``blob``, and return why."""

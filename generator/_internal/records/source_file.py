@@ -10,11 +10,12 @@ from io import FileIO
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.size_limits import TABLE_LIMIT, in_megabytes, size_limit
 
 COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
 # Who is named beside the rows of a ledger; it lies in the private content folder.
 PARTIES_SUFFIX = ".parties.csv"
-SIZE_LIMIT = 32 * 1024 * 1024
+SIZE_LIMIT = TABLE_LIMIT
 _RECORD_SUFFIXES = (".csv", ".yaml", ".yml", SALT_SUFFIX)
 
 
@@ -44,6 +45,11 @@ class SourceFile:
         return self.name.endswith((COMMITMENT_SUFFIX, SALT_SUFFIX))
 
     @property
+    def is_record(self) -> bool:
+        """Return whether its suffix is one that records have."""
+        return self.name.lower().endswith(_RECORD_SUFFIXES)
+
+    @property
     def suffix(self) -> str:
         """Return "csv", "yaml" or whatever follows the last dot."""
         return self.name.rpartition(".")[2] if "." in self.name else ""
@@ -57,7 +63,7 @@ class SourceFile:
         if self._content is not None:
             return self._content
         content = read_bytes(self.path, self.display_path)
-        if isinstance(content, bytes) and self.name.lower().endswith(_RECORD_SUFFIXES):
+        if isinstance(content, bytes) and self.is_record:
             self._content = content
         return content
 
@@ -81,10 +87,8 @@ def read_bytes(path: str, display_path: str) -> bytes | Finding:
         # Paths stay text here: a county has tens of thousands of files.
         with FileIO(path) as file:
             size = os.fstat(file.fileno()).st_size
-            if size > SIZE_LIMIT:
-                return Finding.of(
-                    "file-too-large", Place(display_path), size=size >> 20, limit=SIZE_LIMIT >> 20
-                )
+            if size > (limit := size_limit(path, SIZE_LIMIT)):
+                return Finding.of("file-too-large", Place(display_path), **in_megabytes(size, limit))
             content = file.read(size)
             # A complete first read saves the system call that would find the end of the file.
             return content if len(content) == size else content + file.readall()

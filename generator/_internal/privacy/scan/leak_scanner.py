@@ -11,7 +11,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
-from generator._internal.formats.text_piece import LEFT_TO_A_PERSON, UNSEEN, Extracted, Notice, Piece, Row
+from generator._internal.formats.text_piece import (
+    LEFT_TO_A_PERSON,
+    TOO_LARGE,
+    UNSEEN,
+    Extracted,
+    Notice,
+    Piece,
+    Row,
+    joined,
+)
 from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect, detect_row
 from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
@@ -108,6 +117,10 @@ class LeakScanner:
         if not leaks and (self.unseen, self._masked) == before:
             _clean_schemas.add(key)
         return leaks
+
+    def refuse_unopened(self, file: str, where: str | None = None) -> Leak:
+        """Return the error of a file too large to be opened, wherever it lies: nothing in it was seen."""
+        return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=joined(where or "", TOO_LARGE))
 
     def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""

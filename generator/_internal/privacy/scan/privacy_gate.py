@@ -11,6 +11,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.own_site.mkdocs_file import FILE, MkDocsFile
 from generator._internal.formats.ocr.reader import use_models
+from generator._internal.formats.text_piece import TOO_LARGE
 from generator._internal.messages import WORDING, _
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
@@ -66,7 +67,16 @@ class PrivacyGate:
         leaks = self._scan_paths(
             [folder for folder in folders if folder.is_dir()], self._offices(village), listing
         )
-        register = (listing or list_files(village, self._config)).publications
+        files = listing or list_files(village, self._config)
+        # The reader refuses such a record with an error of its own. An error here would close the village.
+        records = {file.display_path for file in files.all_files if file.is_record} if leaks else ()
+        leaks = [
+            replace(leak, severity=Severity.WARNING)
+            if leak.where == TOO_LARGE and leak.file in records
+            else leak
+            for leak in leaks
+        ]
+        register = files.publications
         if register and isinstance(content := register.read(), bytes):
             where = register.display_path, village.folder, self._config
             leaks += self._not_allowed(listed_name_leaks(notes_in(content), *where, Severity.WARNING))

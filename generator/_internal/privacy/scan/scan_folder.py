@@ -6,6 +6,7 @@ import os
 import posixpath
 import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import lru_cache, partial
@@ -16,9 +17,18 @@ from types import MappingProxyType
 from generator._internal.config.county_config import printable
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.formats.text_piece import DAMAGED, FORMAT, LINK, Extracted, Limits, unreadable
+from generator._internal.formats.text_piece import (
+    DAMAGED,
+    FORMAT,
+    LINK,
+    TOO_LARGE,
+    Extracted,
+    Limits,
+    unreadable,
+)
 from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
+from generator._internal.model.size_limits import size_limit
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
@@ -88,7 +98,7 @@ def scan_path(
     File names are relative to ``path``. Folders matching ``exclude`` are skipped. Symbolic links are
     reported, not followed. Pictures are read first, on all cores, with calls of ``progress(done, total)``.
     """
-    entries = list(_entries(path, exclude))
+    entries = [_limited(entry, limits or Limits()) for entry in _entries(path, exclude)]
     context = read_county_context(
         (entry.display_path, Path(entry.path).read_bytes())
         for entry in entries
@@ -144,6 +154,9 @@ def scan_entries(
         else:
             entries.append(replace(_entry(path), display_path=display_path))
     sources = {file.path: file for file in listing.all_files} if listing else {}
+    # A record that can be read is within its limit, which saves asking for its size.
+    read = {path for path, file in sources.items() if file.is_record and isinstance(file.read(), bytes)}
+    entries = [entry if entry.path in read else _limited(entry, Limits()) for entry in entries]
     return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
 
 
@@ -193,7 +206,9 @@ def _scan(
     clean_cache = CleanTextCache(may_hold_personal_data, scanner.is_clean) if is_site else None
     for entry in entries:
         leaks = [*scanner.scan_name(entry.display_path)]
-        if entry.path in picture_leaks:
+        if entry.problem == TOO_LARGE:
+            leaks.append(scanner.refuse_unopened(entry.display_path))
+        elif entry.path in picture_leaks:
             leaks += (
                 replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
             )
@@ -219,12 +234,19 @@ def _extract(
         return [unreadable(entry.problem)]
     if entry.content is not None:
         return read_file(_name(entry.path), entry.content, limits, clean_texts=clean_cache)
-    # A file too large to be a record is still scanned, up to the scan's own limit.
     if source is not None and isinstance(content := source.read(), bytes):
         return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
     if (stored := _read(entry.path, limits)) is None:
         return [unreadable(DAMAGED)]
     return read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
+
+
+def _limited(entry: _Entry, limits: Limits) -> _Entry:
+    """Return ``entry`` with a problem if its file is too large to be opened."""
+    with suppress(OSError):
+        if not entry.problem and os.lstat(entry.path).st_size > size_limit(entry.path, limits.file_bytes):
+            return replace(entry, problem=TOO_LARGE)
+    return entry
 
 
 def _read(path: str, limits: Limits) -> bytes | None:

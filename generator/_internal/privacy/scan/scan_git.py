@@ -32,6 +32,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError, Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.size_limits import size_limit
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import PERSON_LIST, Leak
@@ -179,7 +180,7 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
     if SETTINGS not in files:  # the county may be a folder of the repository
         files = dict(list_files_at(root, commit))
     setup = {path: blob for path, blob in files.items() if is_setup(path)}
-    with BlobReader(root, most=None, in_hook=True) as reader:
+    with BlobReader(root, in_hook=True) as reader:
         contents = (content or b"" for content in reader.read_all(setup.values()))
         folders = PublicFolders(zip(setup, contents, strict=True))
         for change in changes:
@@ -221,17 +222,27 @@ def _county_context(root: Path, commit: str) -> CountyContext:
 
 
 def _contents(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes]]:
+    return ((change, content) for change, content in _opened(root, changes) if isinstance(content, bytes))
+
+
+def _opened(root: Path, changes: Iterable[AddedBlob]) -> Iterator[tuple[AddedBlob, bytes | int]]:
+    """Yield each blob once, with its bytes; with its size if it is too large to be opened."""
     first: dict[str, AddedBlob] = {}
     for change in changes:
         first.setdefault(change.blob, change)
-    for change, content in zip(first.values(), _bytes_of(root, first), strict=True):
-        if content is not None:
-            yield change, content
+    with BlobReader(root, in_hook=True) as reader:
+        contents = reader.read_within((blob, _limit(change)) for blob, change in first.items())
+        for change, content in zip(first.values(), contents, strict=True):
+            if content is not None:
+                yield change, content
+
+
+def _limit(change: AddedBlob) -> int:
+    return size_limit(change.path, Limits().file_bytes)
 
 
 def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
-    """Yield the bytes of each blob, of any size, so that the scan can report one that is too large."""
-    with BlobReader(root, most=None, in_hook=True) as reader:
+    with BlobReader(root, most=Limits().file_bytes, in_hook=True) as reader:
         yield from reader.read_all(blobs)
 
 
@@ -260,17 +271,19 @@ def _scan_files(
     for name, change in names.items():
         yield from scanner.scan_name(name, _location("commit", change.commit))
     limits = Limits()
-    for change, content in _contents(root, changes):
+    for change, content in _opened(root, changes):
         name, location = printable(change.path), _location("commit", change.commit)
-        extracted = read_file(
-            name, _blank_scanned_lines(content, additions.scanned_logs.get(change.path, b"")), limits
-        )
-        leaks = scanner.scan(
-            name,
-            with_location(location, extracted) if location else extracted,
-            is_content=context.holds(name),
-            is_new=_new_in(root, change, additions.is_coming),
-        )
+        if isinstance(content, int):
+            leaks = [scanner.refuse_unopened(name, location)]
+        else:
+            scanned = additions.scanned_logs.get(change.path, b"")
+            extracted = read_file(name, _blank_scanned_lines(content, scanned), limits)
+            leaks = scanner.scan(
+                name,
+                with_location(location, extracted) if location else extracted,
+                is_content=context.holds(name),
+                is_new=_new_in(root, change, additions.is_coming),
+            )
         tally.count(leaks)
         yield from leaks
     tally.unseen += scanner.unseen
