@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve desk check quick test soak format bench bench-city bench-desk lighthouse audit lock catalogue docs clean
+.PHONY: site serve desk check quick test test-system soak format bench bench-city bench-desk lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -24,27 +24,26 @@ check: ## check the content without building
 	@sh scripts/setup.sh run
 	.venv/bin/cunwu check
 
-# The folders that need no browser, server or build. importer/ and site/ take too long.
-quick_folders := checks config diff golden model privacy records system
-
-quick: ## lint, types, and the tests that need no browser, server or whole build
-	@sh scripts/setup.sh test
-	.venv/bin/ruff check .
-	.venv/bin/ruff format --check .
-	.venv/bin/mypy & types=$$!; $(python) -m pytest -q -n 2 --dist worksteal -m "not (slow or soak)" \
-		$(quick_folders:%=tests/%); tests=$$?; wait $$types && exit $$tests
-
 # mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
-test: ## lint, types, tests, and which tests were slowest
+types_and_tests = .venv/bin/mypy & types=$$!; $(python) -m pytest --dist worksteal $(1); tests=$$?; wait $$types && exit $$tests
+
+test: ## lint, types, and the first tier of tests, which needs Python, git and sh
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
-	.venv/bin/mypy & types=$$!; $(python) -m pytest -n 2 --dist worksteal --durations 15; tests=$$?; wait $$types && exit $$tests
+	$(call types_and_tests,-n logical)
+
+quick: test
+
+# mypy runs again, now with the types of the extras. The servers and browsers of two workers fill a small machine.
+test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more with apt, as root or by sudo
+	@sh scripts/setup.sh system
+	$(call types_and_tests,-n 2 --tier system --durations 15)
 
 soak: ## the pipelines on real tools, the long tests, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak
 	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/pipelines
-	$(python) -m pytest -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines
+	$(python) -m pytest --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test
@@ -52,20 +51,20 @@ format: ## put the code in the form `make test` asks for
 	.venv/bin/ruff format .
 
 bench: ## measure the build against its yardsticks
-	@sh scripts/setup.sh test
+	@sh scripts/setup.sh system
 	@sh scripts/setup.sh bench
 	$(python) -m tests.bench
 
 bench-city: ## build 4,338 villages: time, memory, disk; OPTIONS="--tmpfs --villages 500"
-	@sh scripts/setup.sh test
+	@sh scripts/setup.sh system
 	$(python) -m tests.bench.city $(OPTIONS)
 
 bench-desk: ## the county's desk under 100 clerks; OPTIONS="--villages 30 --clerks 10 --seconds 20 --think 2"
-	@sh scripts/setup.sh test
+	@sh scripts/setup.sh system
 	$(python) -m tests.bench.desk $(OPTIONS)
 
 lighthouse: ## measure the pages as a cheap phone on a slow line meets them (needs node and npm)
-	@sh scripts/setup.sh test
+	@sh scripts/setup.sh system
 	.venv/bin/cunwu build
 	$(python) scripts/lighthouse.py
 
@@ -74,7 +73,7 @@ audit: ## ask for known weaknesses of all that is locked (needs the network)
 	$(python) scripts/audit.py
 
 lock: ## write requirements/*.lock anew; UPGRADE=1 takes newer versions
-	@sh scripts/setup.sh test
+	@sh scripts/setup.sh system
 	@sh scripts/lock.sh
 
 catalogue: ## write the catalogue anew

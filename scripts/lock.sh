@@ -1,7 +1,7 @@
 #!/bin/sh
 # Writes requirements/*.lock anew from pyproject.toml and requirements/build.in.
 # Pins are kept as long as they still fit; UPGRADE=1 takes the newest versions allowed.
-# Each lock is held to the ones before it, so that one .venv can take all three.
+# Each lock is held to the ones before it, so that one .venv can take them all.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -21,8 +21,10 @@ compile() { # name, then further arguments
 }
 
 compile run -c requirements/limits.in
-compile test --extra dev --extra poster --extra serve --extra cluster --extra bucket --extra ocr -c requirements/run.lock
-compile bench --extra bench -c requirements/run.lock -c requirements/test.lock
+compile test --extra dev -c requirements/run.lock
+compile system --extra dev --extra dev-system --extra serve --extra poster --extra export --extra bucket \
+    --extra cluster --extra ocr -c requirements/test.lock
+compile bench --extra bench -c requirements/system.lock
 
 # pre-commit has pip install a folder, beside which pip takes no hashes: the same versions without them.
 sed -n 's/^\([^ ].*\) \\$/\1/p' requirements/run.lock >requirements/hooks.txt

@@ -1,17 +1,18 @@
 #!/bin/sh
-# Makes .venv ready for one kind of work:  scripts/setup.sh run|test|soak|bench
+# Makes .venv ready for one kind of work:  scripts/setup.sh run|test|system|soak|bench
 #
 # Installs exactly what requirements/<kind>.lock names, checked by hash, and the project itself as an
 # editable install. Adds the Debian packages that are missing when it may (as root, or by sudo without
-# a password); otherwise it prints the command to run. When nothing has changed it does nothing.
+# a password); otherwise it prints the command to run. Only system and soak need more of them than git
+# and Python's venv. When nothing has changed it does nothing.
 # PYTHON names the interpreter for a new .venv.
 set -eu
 cd "$(dirname "$0")/.."
 root=$(pwd -P)
 kind=${1:-}
 soak=
-if [ "$kind" = soak ]; then # the tests' lock, and further tools apart
-    kind=test soak=1
+if [ "$kind" = soak ]; then # the second tier's lock, and further tools apart
+    kind=system soak=1
 fi
 lock=requirements/$kind.lock
 venv_python=.venv/bin/python
@@ -19,8 +20,8 @@ system_python=/usr/bin/python3
 cjk_font=/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc
 
 case $kind in
-    run | test | bench) ;;
-    *) echo "usage: scripts/setup.sh run|test|soak|bench" >&2; exit 2 ;;
+    run | test | system | bench) ;;
+    *) echo "usage: scripts/setup.sh run|test|system|soak|bench" >&2; exit 2 ;;
 esac
 
 say() { # English, Chinese
@@ -120,7 +121,7 @@ have_browser() {
 # 1. What the system must have.
 missing=
 command -v git >/dev/null 2>&1 || missing="$missing git"
-if [ "$kind" = test ]; then
+if [ "$kind" = system ]; then
     [ -n "${CHROMIUM:-}" ] || have_browser || missing="$missing chromium"
     have_cjk_font || missing="$missing fonts-noto-cjk"
     have_library libatomic.so.1 || missing="$missing libatomic1" # playwright drives the browser with a program that is linked to it
@@ -159,13 +160,13 @@ else
 fi
 # shellcheck disable=SC2086 # a list of package names
 [ -z "$missing" ] || install_debian_packages $missing
-if [ "$kind" = test ] && ! have_browser; then
+if [ "$kind" = system ] && ! have_browser; then
     fail "Chromium was not found: install it, or set CHROMIUM to its path." "找不到 Chromium：请安装，或把 CHROMIUM 设为它的路径。"
 fi
 
 # What makes the tests quicker and nothing else: the browser without its windows draws a page in a third of the time,
 # and fonts are cut by a library in a tenth. Not every release has them, or by these names.
-if [ "$kind" = test ] && ! lock_is_installed; then
+if [ "$kind" = system ] && ! lock_is_installed; then
     quicker=
     command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null 2>&1 || quicker="$quicker chromium-headless-shell"
     have_library libharfbuzz-subset.so.0 || quicker="$quicker libharfbuzz-subset0"
@@ -214,7 +215,7 @@ from_npm() { # name of a folder in requirements/
 
 # What the benchmark holds the row diff against.
 [ "$kind" != bench ] || apart peers
-if [ "$kind" = test ]; then
+if [ "$kind" = system ]; then
     # The tests read pictures with the models that the makers of RapidOCR pack into it; nothing of it is run.
     apart models
     command -v actionlint >/dev/null 2>&1 || made actionlint 1.7.12 from_conda "$root/build/actionlint" actionlint==1.7.12
@@ -246,5 +247,6 @@ broken=$("$venv_python" -m pip check | while read -r name rest; do
 done)
 [ -z "$broken" ] || fail "$lock is not complete: $broken" "${lock} 不完整：$broken"
 lock_state "$kind" >".venv/.lock-$kind"
-# The other locks hold all that run.lock holds, at the same versions.
+# The other locks hold all that run.lock holds, at the same versions, and system.lock all of test.lock.
 [ "$kind" = run ] || lock_state run >.venv/.lock-run
+[ "$kind" != system ] || lock_state test >.venv/.lock-test

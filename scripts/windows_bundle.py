@@ -30,7 +30,7 @@ NAME = "cunwu-desk"
 START = "打开填报台.cmd"
 READ_ME = "请先看这里.txt"
 MODELS = "models"
-# What the extra ``ocr`` takes beside run.lock; test.lock holds its hashes.
+# What the extra ``ocr`` takes beside run.lock; system.lock holds its hashes.
 PICTURE_READING = ("flatbuffers", "numpy", "onnxruntime", "protobuf", "zxing-cpp")
 # No page shows these icons: 6,900 files that a virus scanner would read one by one.
 _ICONS = tuple(f"material/templates/.icons/{family}" for family in ("fontawesome", "octicons", "simple"))
@@ -148,8 +148,8 @@ def add_models(folder: Path, models: Path) -> None:
 
 
 def picture_reading_lock() -> str:
-    """Return the lines of test.lock for what reading pictures takes."""
-    text = (ROOT / "requirements" / "test.lock").read_text(encoding="utf-8")
+    """Return the lines of system.lock for what reading pictures takes."""
+    text = (ROOT / "requirements" / "system.lock").read_text(encoding="utf-8")
     entries = re.split(r"^(?=\S)", text, flags=re.MULTILINE)
     return "".join(entry for entry in entries if entry.split("==")[0] in PICTURE_READING)
 
@@ -157,7 +157,7 @@ def picture_reading_lock() -> str:
 def _install(library: Path, version: str) -> None:
     uv = Path(sys.executable).with_name("uv")
     if not uv.exists():
-        raise BundleError("uv is missing: run `make test` once, or `scripts/setup.sh test` 缺少 uv")
+        raise BundleError("uv is missing: run `sh scripts/setup.sh system` 缺少 uv")
     target = (
         "--target",
         str(library),
@@ -199,7 +199,7 @@ def _install(library: Path, version: str) -> None:
 def write_list(folder: Path, sources: tuple[Path, ...]) -> None:
     """Write what the bundle was made from, so that anyone can compare it with what the makers publish."""
     lines = [f"{sha256_of(source)}  {source.name}" for source in sources]
-    for lock in ("run.lock", "test.lock"):
+    for lock in ("run.lock", "system.lock"):
         lines.append(f"{sha256_of(ROOT / 'requirements' / lock)}  requirements/{lock}")
     (folder / "SHA256.txt").write_bytes("".join(f"{line}\r\n" for line in lines).encode())
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import gc
 import os
 import shutil
@@ -23,10 +24,11 @@ if TYPE_CHECKING:
 
     from tests.support.clusters import Cluster
 
+pytest_plugins = ["tests.support.states", "tests.support.tiers"]
+
 _MEMORY = Path("/dev/shm")
 # What two workers ever hold at once, with as much again to spare.
 _ENOUGH = 4 * 1024**3
-_SLOW_FIXTURES = {"browser", "scheduler", "sample", "installed"}
 
 
 def _may_work_in(folder: Path) -> bool:
@@ -59,6 +61,11 @@ sys.dont_write_bytecode = False
 for _name in [name for name in os.environ if name.startswith("GIT_")]:
     del os.environ[_name]
 os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_NOSYSTEM": "1"}
+# Git reads the files to ignore, and their attributes, from this folder even without any settings.
+_settings = Path(tempfile.mkdtemp(prefix="cunwu-settings-"))
+_settings.chmod(0o755)  # some tests run git as another user
+atexit.register(shutil.rmtree, _settings, ignore_errors=True)
+os.environ["XDG_CONFIG_HOME"] = str(_settings)
 
 
 # Nor may the platform that runs the tests, or a setting of the program on this machine: on a platform's
@@ -77,20 +84,13 @@ gc.set_threshold(50_000)
 os.register_at_fork(after_in_child=gc.freeze)
 
 
-def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
-    """Mark as slow each test that uses a slow fixture or tries random examples."""
-    for item in items:
-        if _SLOW_FIXTURES.intersection(item.fixturenames) or hasattr(item.obj, "hypothesis"):
-            item.add_marker(pytest.mark.slow)
-
-
 def pytest_collection_finish() -> None:
     """Keep modules and tests out of every later garbage collection."""
     gc.freeze()
 
 
 @pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
+def browser(system_tools: None) -> Iterator[Browser]:
     """Yield Chromium, which a process starts once; each test opens a context of its own in it."""
     from tests.support.browser.browsing import chromium, end_chromium
 
@@ -100,7 +100,7 @@ def browser() -> Iterator[Browser]:
 
 
 @pytest.fixture(scope="module")
-def scheduler(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+def scheduler(system_tools: None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     """Yield a cluster that is its scheduler alone: to start one takes longer than to build a village."""
     from tests.support.clusters import started
 
@@ -124,7 +124,7 @@ def sample(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
-def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def installed(system_tools: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the program of an environment that holds the wheel."""
     from tests.support.wheel import install_wheel
 

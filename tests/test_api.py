@@ -60,6 +60,7 @@ def test_a_folder_that_is_no_county_is_reported(tmp_path: Path):
         open_county(tmp_path)
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_dataframes_sum_to_the_same_cent(county: CountyRecords):
     table = county.table("finance", village="qingshi", period="2026-09")
     total = sum(row["支出"] or Decimal(0) for row in table)
@@ -68,6 +69,7 @@ def test_dataframes_sum_to_the_same_cent(county: CountyRecords):
     assert table.to_polars()["支出"].sum() == total
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_every_table_of_the_sample_is_a_dataframe(county: CountyRecords):
     for table in county.tables(village="qingshi"):
         assert table.to_polars().height == len(table.to_pandas()) == len(table), table.path
@@ -96,6 +98,7 @@ def test_a_program_checks_and_builds_a_county(tmp_path: Path):
     assert (root / "site/qingshi/index.html").is_file()
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(tmp_path: Path):
     root = counties.lean(counties.county_at(tmp_path))
     path = root / "content/dong/xi/finance/2026-02.csv"

@@ -39,7 +39,7 @@ def archive(path: Path, *names: str) -> Path:
 
 
 @pytest.fixture(scope="module")
-def bundle(script: ModuleType, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def bundle(system_tools: None, script: ModuleType, tmp_path_factory: pytest.TempPathFactory) -> Path:
     work = tmp_path_factory.mktemp("bundle")
     python = archive(work / "python.zip", "python312._pth", "python.exe")
     git = archive(work / "git.zip", "cmd/git.exe")

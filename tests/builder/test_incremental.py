@@ -137,7 +137,7 @@ def test_a_village_whose_stamps_are_the_same_is_not_read(small, monkeypatch):
 
 def test_a_page_that_is_gone_is_made_again_by_a_whole_build(small):
     before = everything(small)
-    next((small / "site").glob("*/finance/*/index.html")).unlink()
+    (small / "site/shiqiao/finance/2026-03/index.html").unlink()
 
     assert build(small).built == 0
     assert (

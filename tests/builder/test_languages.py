@@ -161,7 +161,7 @@ def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
 
 
 def test_a_finding_is_worded_in_the_language_of_the_page(small: Path):
-    ledger = next((small / "content/qingxi/qingshi/finance").glob("2026-09.csv"))
+    ledger = min((small / "content/qingxi/qingshi/finance").glob("2026-09.csv"))
     lines = ledger.read_text(encoding="utf-8").splitlines()
     ledger.write_text("\n".join([*lines, lines[-1]]) + "\n", encoding="utf-8")
     speak(small, "zh-Hans", "en")

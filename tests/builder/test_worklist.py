@@ -10,14 +10,11 @@ from contextlib import closing, suppress
 from datetime import timedelta
 from pathlib import Path
 
-import pytest
-
 from tests.support.build.light import build
 from tests.support.counties import written
 from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
 from tests.support.sample import AS_OF, tree
 
-pytestmark = pytest.mark.slow
 ANSWER, PAYEE = "两台挖机各干了一天", "合成机械租赁部"
 
 

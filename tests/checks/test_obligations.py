@@ -277,7 +277,6 @@ def without_rows(package: Package) -> Package:
     return replace(package, resources=tuple(map(bare, package.resources)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slug", "valid_to"),
     [

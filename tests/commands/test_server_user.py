@@ -60,7 +60,7 @@ class Place:
 
 
 @pytest.fixture(scope="module")
-def place() -> Iterator[Place]:
+def place(system_tools: None) -> Iterator[Place]:
     with readable_place() as (folder, program):
         home = ("--create-home", "--home-dir", folder / "home")
         subprocess.run(["useradd", "--system", "--user-group", *home, NAME], check=True)

@@ -229,7 +229,6 @@ def everything_told(county: ShownCounty, *names: str) -> str:
     return county.run("log", "青石村", *names) + county.run("log", "青石村", *names, "--format", "json")
 
 
-@pytest.mark.slow
 def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path: Path):
     county, name = ShownCounty(tmp_path), "张建国"
     county.begin()
@@ -252,7 +251,6 @@ def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path
     assert name not in told + everything_told(county) + page
 
 
-@pytest.mark.slow
 def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path: Path):
     county = county_with_list(tmp_path)
     county.write(LIST, RAISED.replace("冉某戊", "孙某丁"))

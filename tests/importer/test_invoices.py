@@ -73,6 +73,7 @@ def root(tmp_path: Path) -> Path:
     return root
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_each_source_gives_what_it_has_and_no_more():
     in_gbk = invoice_xml().decode().replace("utf-8", "GBK").encode("gbk")
     older_code = code_picture("01,10,033002100211,12345678,100,20260211,12345678901234567890,A1B2,")
@@ -100,6 +101,7 @@ def test_a_character_that_recurs_in_a_phrase_of_one_place_is_kept():
     assert as_seen(phrase) == as_seen(phrase + bold) == "\n清溪镇柳溪村"
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_sources_that_disagree_leave_the_amount_unknown():
     page = PdfWriter(clone_from=io.BytesIO(invoice_pdf(total="920.50")))
     code = scan(saved(Image.open(io.BytesIO(code_picture())).convert("RGB"), "JPEG"))
@@ -134,6 +136,7 @@ BAD = [
 
 
 @pytest.mark.parametrize(("name", "content", "code"), BAD, ids=[case[2] for case in BAD])
+@pytest.mark.usefixtures("system_tools")
 def test_a_bad_file_gets_one_sentence(name: str, content: bytes, code: str):
     assert read(**{name: content}) == ([], [code])
 

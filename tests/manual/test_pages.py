@@ -10,7 +10,6 @@ from posixpath import dirname, join, normpath
 from urllib.parse import unquote, urlsplit
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 
 from generator._internal.commands.county.docs import red_flag_pages
 from generator._internal.messages.languages import SOURCE
@@ -170,6 +169,8 @@ def languages(page: Parsed) -> set[tuple[str, str]]:
 
 @pytest.mark.parametrize("size", [PHONE, pytest.param(DESK, marks=pytest.mark.soak)], ids=["phone", "desk"])
 def test_no_page_is_pushed_sideways_and_axe_finds_nothing(manual: Path, browser, size):
+    from axe_playwright_python.sync_playwright import Axe
+
     with served(manual) as address:
         context = browser.new_context(viewport=size)
         page = context.new_page()

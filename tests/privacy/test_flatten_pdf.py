@@ -38,8 +38,6 @@ MARKS = {
     "bare signature": "/Subtype/Widget/FT/Sig/T(s)/MK<</BG[0]>>",
 }
 
-pytestmark = pytest.mark.slow
-
 
 def pdf(drawing: str, mark: str = "", *, page: str = "", look: str = "1 0 0 rg 0 0 120 80 re f") -> bytes:
     def stream(entries: str, text: str) -> str:
@@ -125,11 +123,13 @@ def test_the_text_that_a_scanner_recognised_goes_only_under_the_box(drawing: str
     assert words(clean_pdf(pdf(drawing, MARKS["white box"] + RECT))) == ["Paid", "120.50"]
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_box_over_a_part_of_a_line_leaves_the_rest():
     assert words(clean_pdf(pdf(CHINESE, MARKS["bare box"] + "/Rect[110 90 140 110]"))) == ["收款人"]
 
 
 @pytest.mark.parametrize("kind", ["/Stamp", "/Widget/FT/Sig/T(s)"])
+@pytest.mark.usefixtures("system_tools")
 def test_a_seal_stays_and_a_second_cleaning_changes_nothing(kind: str):
     after = clean_pdf(pdf(PAID + CHINESE, SEAL.replace("/Stamp", kind)))
 

@@ -10,9 +10,9 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-import boto3
 import pytest
 
+from tests.support.copies import copy_whole
 from tests.support.once import made_once
 from tests.support.publish.buckets import Store
 from tests.support.publish.fronts import Failing, start_front
@@ -41,7 +41,7 @@ def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 
 @pytest.fixture
-def credentials(monkeypatch: pytest.MonkeyPatch) -> None:
+def credentials(system_tools: None, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in [name for name in os.environ if name.startswith("AWS_")]:
         monkeypatch.delenv(name)
     monkeypatch.setenv("AWS_ACCESS_KEY_ID", "made-up")
@@ -52,6 +52,8 @@ def credentials(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def store(service: str, credentials: None) -> Store:
+    import boto3
+
     client = boto3.client("s3", endpoint_url=service)
     name = f"county-{secrets.token_hex(6)}"
     client.create_bucket(Bucket=name)
@@ -65,7 +67,7 @@ def once_published(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def place(once_published: Path, tmp_path: Path) -> Iterator[Place]:
-    subprocess.run(["cp", "-a", f"{once_published}/.", str(tmp_path)], check=True)
+    copy_whole(once_published, tmp_path)
     with web(tmp_path) as server:
         yield Place(tmp_path, server)
 

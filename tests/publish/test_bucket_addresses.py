@@ -27,6 +27,7 @@ def key(monkeypatch: pytest.MonkeyPatch) -> None:
         ("https://minio.example.gov.cn", "https://minio.example.gov.cn/gongkai"),
     ],
 )
+@pytest.mark.usefixtures("system_tools")
 def test_a_bucket_stands_where_its_service_looks_for_it(endpoint: str, address: str):
     bucket = Bucket("s3://gongkai", endpoint)
     line = Line(bucket)
@@ -36,6 +37,7 @@ def test_a_bucket_stands_where_its_service_looks_for_it(endpoint: str, address: 
     assert line.sent[0].url.startswith(address)
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_request_that_deletes_carries_the_checksum_that_older_services_ask_for():
     bucket = Bucket("s3://gongkai", "https://oss-cn-chengdu.aliyuncs.com")
     line = Line(bucket)

@@ -73,8 +73,8 @@ def _make(folder: Path) -> None:
 
 
 @pytest.fixture
-def county() -> Deployed:
-    made = Deployed(as_first_made(_make))
+def county(tmp_path_factory: pytest.TempPathFactory) -> Deployed:
+    made = Deployed(as_first_made(tmp_path_factory, _make))
     with_compiled_templates(made.root)
     return made
 

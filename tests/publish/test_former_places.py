@@ -11,10 +11,10 @@ from tests.support.publish.backed_up import running_server
 
 
 @pytest.mark.soak
-def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten():
-    server = running_server()
+def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten(tmp_path_factory):
+    server = running_server(tmp_path_factory)
     assert str(server.disk) in cunwu("backup", server.store, "--to", server.folder / "new").stderr
-    receipt = next(server.root.glob("receipts/*/*.jpg"))
+    receipt = min(server.root.glob("receipts/*/*.jpg"))
     server.run("attach", "--erase", receipt.stem, "--reason", "有个人信息")
 
     assert f"{server.disk} 里还有后来清除的" in server.push()
@@ -24,8 +24,8 @@ def test_a_former_place_is_a_fault_after_an_erasure_until_it_is_forgotten():
 
 
 @pytest.mark.soak
-def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to():
-    server = running_server()
+def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to(tmp_path_factory):
+    server = running_server(tmp_path_factory)
     shutil.copytree(server.disk, server.folder / "copy")
     server.destroy()
 
@@ -38,8 +38,8 @@ def test_a_restore_from_a_copy_names_the_place_that_the_old_server_wrote_to():
 
 
 @pytest.mark.soak
-def test_a_new_backup_in_an_emptied_place_says_that_the_old_ones_are_gone():
-    server = running_server()
+def test_a_new_backup_in_an_emptied_place_says_that_the_old_ones_are_gone(tmp_path_factory):
+    server = running_server(tmp_path_factory)
     shutil.rmtree(server.disk)
     server.disk.mkdir()
 

@@ -88,8 +88,8 @@ def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
 
 
 @pytest.mark.soak
-def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from():
-    server = running_server()
+def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_path_factory):
+    server = running_server(tmp_path_factory)
     server.destroy()
     assert server.restore("--log", server.kept).returncode == 0
 

@@ -307,7 +307,7 @@ def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Pat
     assert kinds == ["publication", "publication", "purge", "publication"]
     assert verified(copy, "--log", copy / "older.jsonl") == (0, [])
 
-    signature = next((root / "purges").glob("*.sig"))
+    signature = min((root / "purges").glob("*.sig"))
     signature.unlink()
     assert [code for _path, code in verified(copy)[1]] == ["purge-unproved", "history-rewritten"]
 

@@ -7,7 +7,6 @@ import shutil
 from pathlib import Path
 
 import pytest
-from botocore.exceptions import ClientError
 
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.rfc3161 import query_for, verify_timestamp
@@ -62,6 +61,8 @@ def test_under_its_own_domain_the_bucket_itself_is_the_root():
     ],
 )
 def test_a_refusal_is_reported_by_its_cause(code: str, words: str):
+    from botocore.exceptions import ClientError
+
     refusal = ClientError({"Error": {"Code": code}, "ResponseMetadata": {"HTTPStatusCode": 403}}, "PutObject")
 
     assert words in str(Bucket("s3://gongkai", "http://127.0.0.1:9")._setup_error(refusal))

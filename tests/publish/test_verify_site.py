@@ -225,7 +225,8 @@ def test_a_purge_explains_no_other_file():
 @pytest.mark.parametrize("code", VERIFICATION)
 def test_every_code_is_shown_by_a_test(code: str):
     folder = Path(__file__).parent
-    paths = [path for name in ("publish", "server", "model") for path in (folder.parent / name).glob("*.py")]
+    names = ("publish", "server", "model", "scenarios")
+    paths = [path for name in names for path in (folder.parent / name).glob("*.py")]
     tested = "".join(path.read_text(encoding="utf-8") for path in paths)
 
     assert f'"{code}"' in tested or f"[{code}]" in tested

@@ -53,7 +53,6 @@ def opened_village(root: Path):
 
 # A build lists the folders again afterwards, to notice files that were edited meanwhile.
 @pytest.mark.parametrize(("verb", "listings"), [("check", 1), ("build", 2)])
-@pytest.mark.slow
 def test_each_record_of_a_village_is_opened_once(root: Path, verb: str, listings: int):
     # Without git, a build also lists the folders to learn what changed.
     for command in ("init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm records"):

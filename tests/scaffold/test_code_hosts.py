@@ -175,6 +175,7 @@ def test_the_header_names_every_secret_that_the_pipeline_reads(name: str):
         (401, b"{}", 2),
     ],
 )
+@pytest.mark.usefixtures("system_tools")
 def test_gitlab_s_pipeline_fails_while_no_schedule_ends_the_lists(status: int, body: bytes, code: int):
     def answer(request: BaseHTTPRequestHandler) -> None:
         is_asked = request.path == "/projects/12/pipeline_schedules?scope=active"

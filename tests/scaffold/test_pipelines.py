@@ -34,6 +34,7 @@ TEXTS = [*SCHEMAS, FILES / "check.sh", ROOT / ".pre-commit-hooks.yaml"]
 
 
 @pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
+@pytest.mark.usefixtures("system_tools")
 def test_the_hosts_own_schema_takes_it(path: Path):
     command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", SCHEMAS[path], str(path)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)

@@ -72,7 +72,6 @@ def test_settings_beyond_the_limit_are_one_error():
         section_of("site_config/people.yaml", beyond(2, "people:\n", "  - somebody\n"))
 
 
-@pytest.mark.slow
 def test_it_is_held_back_while_the_village_s_other_tables_stay_online(tmp_path: Path):
     county = ShownCounty(tmp_path)
     county.begin()

@@ -42,7 +42,7 @@ class Pushed:
 
 
 @pytest.fixture(scope="module")
-def pushed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pushed]:
+def pushed(system_tools: None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pushed]:
     folder = tmp_path_factory.mktemp("pushed")
     proof, script, settings = folder / "PWNED", folder / "smudge.sh", folder / "gitconfig"
     # A machine whose git would run what a tree may ask for.

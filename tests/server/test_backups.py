@@ -27,8 +27,8 @@ NAME = "欧阳某癸"
 
 
 @pytest.fixture
-def server() -> BackedUp:
-    return running_server()
+def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+    return running_server(tmp_path_factory)
 
 
 def kill_when(is_time: Callable[[], bool], *words: str | Path) -> None:
@@ -176,8 +176,8 @@ def test_the_doctor_sees_a_failed_night_after_a_good_one(server):
 
 
 @pytest.mark.soak
-def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on():
-    server, lists = server_with_lists()
+def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     server.run("backup", server.store)
     shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
     (lists.root / "late.txt").write_text("after the backup", "utf-8")
@@ -197,8 +197,8 @@ def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on():
 
 
 @pytest.mark.soak
-def test_a_damaged_receipt_is_fetched_again_by_the_night():
-    server, _lists = server_with_lists()
+def test_a_damaged_receipt_is_fetched_again_by_the_night(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     (receipt,) = server.work.glob("receipts/*/*.jpg")
     sound = receipt.read_bytes()
     receipt.unlink()
@@ -209,8 +209,8 @@ def test_a_damaged_receipt_is_fetched_again_by_the_night():
 
 
 @pytest.mark.soak
-def test_a_sync_fails_where_what_it_erased_stays_in_the_backups():
-    server, _lists = server_with_lists()
+def test_a_sync_fails_where_what_it_erased_stays_in_the_backups(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     server.run("backup", server.store)
     server.disk.rename(server.folder / "unplugged")
     server.write("site_config/erased_receipts.txt", f"{'ab' * 32} 拍到了身份证\n")

@@ -197,8 +197,8 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
 
 
 @pytest.fixture
-def server() -> HookedServer:
-    return published_server()
+def server(tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
+    return published_server(tmp_path_factory)
 
 
 @pytest.mark.parametrize("options", [(), ("--no-rules",)])

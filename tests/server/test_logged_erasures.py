@@ -48,9 +48,9 @@ def local(tmp_path: Path) -> BackedUp:
 
 
 @pytest.fixture
-def server() -> BackedUp:
+def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     """A server whose backups fail from now on, since their disk is away."""
-    made, _lists = server_with_lists()
+    made, _lists = server_with_lists(tmp_path_factory)
     made.run("backup", made.store)
     shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
     made.disk = made.disk.rename(made.folder / "away")
@@ -176,9 +176,8 @@ def test_a_new_server_publishes_no_stale_clone_of_lists_until_the_purge_is_done_
     assert holders(server.folder / "srv", LISTED[0]) == []
 
 
-@pytest.mark.slow
-def test_a_name_that_only_a_waiting_list_holds_leaves_the_server():
-    server, lists = server_with_lists()
+def test_a_name_that_only_a_waiting_list_holds_leaves_the_server(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     store, name = server.folder / "srv/county-private.git", "钱某福"
     lists.git("switch", "--quiet", "--create", "desk/one")
     lists.write("content/waiting.csv", f"{name}\n")

@@ -9,8 +9,8 @@ from tests.support.publish.hooked_server import published_server
 from tests.support.publish.shown_county import AUGUST
 
 
-def test_a_line_of_the_log_that_the_server_did_not_write_is_refused():
-    server = published_server()
+def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(tmp_path_factory):
+    server = published_server(tmp_path_factory)
     server.append(LOG, server.last_line().decode())
     server.commit()
 
@@ -19,8 +19,8 @@ def test_a_line_of_the_log_that_the_server_did_not_write_is_refused():
     assert done.returncode != 0 and "push-log" in done.stderr
 
 
-def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_pushed_by_hand():
-    server = published_server()
+def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_pushed_by_hand(tmp_path_factory):
+    server = published_server(tmp_path_factory)
     server.edit(AUGUST, "维修水渠", "维修东渠")
     assert server.deliver().returncode == 0
 

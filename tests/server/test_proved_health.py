@@ -28,8 +28,8 @@ PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 
 @pytest.fixture
-def server() -> BackedUp:
-    made, _lists = server_with_lists()
+def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+    made, _lists = server_with_lists(tmp_path_factory)
     made.run("backup", made.store)
     shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
     return made
@@ -182,8 +182,8 @@ def test_a_server_that_is_installed_again_keeps_its_backup_alarm_and_time_stamps
     assert {name: stored_setting(server.store, name) for name in given} == given
 
 
-def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_path):
-    server, lists = server_with_lists()
+def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_path, tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     beside = server.folder / "srv/county-private.git"
     old = shutil.copytree(beside, tmp_path / "old-private.git", ignore=shutil.ignore_patterns("hooks"))
     lists.git("remote", "set-url", "origin", str(old))
@@ -202,14 +202,14 @@ def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_p
     assert "搬家以后" not in server.git(f"--git-dir={old}", "log", "--all")
 
 
-def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository():
-    server, _lists = server_with_lists()
+def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     alarm, carrier = server.folder / "alarm", f"--git-dir={server.folder}/srv/county-private.git"
     server.git(f"--git-dir={server.store}", "config", "cunwu.alarm", f"cat >{alarm}")
     server.git(f"--git-dir={server.store}", "config", "--unset", "cunwu.backup")
     ref = server.git(carrier, "for-each-ref", "--format=%(refname)", "refs/receipts").strip()
     server.git(carrier, "update-ref", "-d", ref)
-    next(server.work.glob("receipts/*/*.jpg")).unlink()
+    min(server.work.glob("receipts/*/*.jpg")).unlink()
 
     assert server.night().returncode == 1 and "票据不在这里" in alarm.read_text("utf-8")
     server.git(f"--git-dir={server.store}", "update-ref", "-d", "refs/heads/main")
@@ -217,8 +217,8 @@ def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository():
     assert cunwu("backup", server.store, "--to", server.disk).returncode == 3
 
 
-def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone():
-    server, _lists = server_with_lists()
+def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     carrier = server.folder / "srv/county-private.git"
     shutil.rmtree(carrier)
     server.install()
@@ -275,7 +275,7 @@ def test_a_large_backup_is_read_in_parts_and_whole_after_a_failure(server):
 def test_the_doctor_names_a_former_site_folder_until_its_erased_receipt_is_gone(server):
     former = shutil.copytree(server.www, server.folder / "former", symlinks=True)
     note_target(server.work, former)
-    server.run("attach", "--erase", next(server.root.glob("receipts/*/*.jpg")).stem)
+    server.run("attach", "--erase", min(server.root.glob("receipts/*/*.jpg")).stem)
     server.commit()
     cunwu("sync", cwd=server.root)
 

@@ -15,15 +15,17 @@ PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 @pytest.mark.soak
 @pytest.mark.parametrize(("is_sealed", "code"), [(False, 3), (True, 1)])
-def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(is_sealed, code):
-    server, lists = server_with_lists()
+def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(
+    is_sealed, code, tmp_path_factory
+):
+    server, lists = server_with_lists(tmp_path_factory)
     if not is_sealed:
-        next(server.root.glob("content/**/*.sealed.yaml")).unlink()
+        min(server.root.glob("content/**/*.sealed.yaml")).unlink()
         server.commit()
         server.run("sync")
     server.run("backup", server.store)
     shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
-    file = next(lists.root.rglob("*.csv"))
+    file = min(lists.root.rglob("*.csv"))
     file.write_text(file.read_text("utf-8").replace("冉某戊", "孙某丁"), "utf-8")
     lists.commit("改正")
     if is_sealed:
@@ -44,11 +46,11 @@ def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(is_s
 
 
 @pytest.mark.soak
-def test_a_list_taken_off_after_the_backup_stops_the_restore():
-    server, lists = server_with_lists()
+def test_a_list_taken_off_after_the_backup_stops_the_restore(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     server.run("backup", server.store)
     shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
-    next(lists.root.rglob("*.csv")).unlink()
+    min(lists.root.rglob("*.csv")).unlink()
     lists.commit("撤下")
     cunwu("sync", cwd=server.root)
     server.destroy()
@@ -60,8 +62,8 @@ def test_a_list_taken_off_after_the_backup_stops_the_restore():
 
 
 @pytest.mark.soak
-def test_sync_names_an_expired_list_that_it_drops_after_a_restore():
-    server, _lists = server_with_lists()
+def test_sync_names_an_expired_list_that_it_drops_after_a_restore(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     server.edit(COUNTY, "2026-09-25", "2026-10-06")
     server.commit()
     server.run("sync")

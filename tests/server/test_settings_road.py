@@ -156,8 +156,10 @@ def test_every_documented_key_of_the_county_has_a_switch():
 
 
 @pytest.mark.parametrize("name", with_soak(SWITCHES, *SWITCHES.keys() - {"downloads"}))
-def test_a_setting_goes_through_push_build_publish_and_verify(name: str):
-    server = published_server()
+def test_a_setting_goes_through_push_build_publish_and_verify(
+    name: str, tmp_path_factory: pytest.TempPathFactory
+):
+    server = published_server(tmp_path_factory)
     switch, path, words = SWITCHES[name]
     switch(server)
 

@@ -11,8 +11,8 @@ from tests.support.publish.shown_county import AUGUST
 
 @pytest.mark.soak
 @pytest.mark.parametrize("away", [("-b", "fix"), ("--detach",)])
-def test_a_clone_that_is_off_the_main_branch_is_named(away):
-    server, lists = server_with_lists()
+def test_a_clone_that_is_off_the_main_branch_is_named(away, tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     for clone, folder in ((lists, lists.root), (server, server.root)):
         clone.git("checkout", "--quiet", *away)
 
@@ -23,8 +23,8 @@ def test_a_clone_that_is_off_the_main_branch_is_named(away):
 
 
 @pytest.mark.soak
-def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor():
-    server, _lists = server_with_lists()
+def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
     (server.store / "hooks/post-receive").chmod(0o644)
     server.edit(AUGUST, "维修水渠", "维修东渠")
     server.commit()
@@ -37,9 +37,9 @@ def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor():
 
 
 @pytest.mark.soak
-def test_a_list_that_is_withdrawn_for_its_seal_is_a_fault():
-    server, lists = server_with_lists()
-    file = next(lists.root.rglob("*.csv"))
+def test_a_list_that_is_withdrawn_for_its_seal_is_a_fault(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
+    file = min(lists.root.rglob("*.csv"))
     file.write_text(file.read_text("utf-8").replace("冉某戊", "孙某丁"), "utf-8")
     lists.commit("改正")
     cunwu("sync", cwd=server.root)

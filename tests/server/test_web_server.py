@@ -133,6 +133,7 @@ def test_the_part_for_a_shared_machine_fits_into_the_nginx_that_is_there(tmp_pat
     assert tried.returncode == 0, tried.stderr
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_the_configuration_is_the_same_each_time_and_names_no_folder_but_those_given():
     for server in ("nginx", "caddy"):
         first, second = written(server, "--site", "/srv/a"), written(server, "--site", "/srv/a")
@@ -162,6 +163,7 @@ def test_a_certificate_comes_with_its_key():
     assert "--key" in said
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_passwords_that_would_travel_in_the_clear_are_pointed_out():
     plain = written("nginx", "--audit", "/srv/audit")[1]
     sealed = written("nginx", "--audit", "/srv/audit", "--certificate", "/c.pem", "--key", "/k.pem")[1]

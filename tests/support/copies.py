@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 from functools import cache
 from pathlib import Path
 
@@ -24,6 +25,11 @@ def lay(source: Path, target: Path, *, without: str = "") -> Path:
         with open(path, "wb", buffering=0) as file:  # noqa: PTH123
             file.write(content)
     return target
+
+
+def copy_whole(source: Path, target: Path) -> Path:
+    """Return ``target`` with all that ``source`` holds, links, times and permissions too."""
+    return shutil.copytree(source, target, symlinks=True, dirs_exist_ok=True)
 
 
 @cache

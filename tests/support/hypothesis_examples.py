@@ -1,4 +1,4 @@
-"""How many examples a property is tried with: all in `make soak`, a quarter in `make test`."""
+"""How many examples a property is tried with: all in `make soak`, a quarter otherwise."""
 
 from __future__ import annotations
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.git.repositories import left_alone
 
 QINGXI = (
@@ -31,8 +32,9 @@ def init_county(root: Path, *options: str) -> Path:
     The verb runs once in a process for the same name and ``options``; what it made is copied.
     """
     root.parent.mkdir(parents=True, exist_ok=True)
-    made = list(_made(root.name, options).iterdir())
-    subprocess.run(["cp", "-a", *made, root.parent], check=True)
+    made = sorted(_made(root.name, options).iterdir())
+    for repository in made:
+        copy_whole(repository, root.parent / repository.name)
     # The diff driver holds the county's absolute path, and each index the stats of the original files.
     install_driver(root, *driver_commands(root))
     for repository in made:

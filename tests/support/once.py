@@ -1,18 +1,16 @@
-"""What one run of the tests makes once, though both of its workers ask for it."""
+"""What one run of the tests makes once, though all of its workers ask for it."""
 
 from __future__ import annotations
 
-import atexit
 import fcntl
 import os
 import shutil
-import subprocess
-import tempfile
 from collections.abc import Callable
-from functools import cache
 from pathlib import Path
 
 import pytest
+
+from tests.support.copies import copy_whole
 
 
 def made_once(factory: pytest.TempPathFactory, name: str, make: Callable[[Path], object]) -> Path:
@@ -35,22 +33,20 @@ def made_once(factory: pytest.TempPathFactory, name: str, make: Callable[[Path],
     return folder
 
 
-def as_first_made(make: Callable[[Path], object]) -> Path:
+def as_first_made(factory: pytest.TempPathFactory, make: Callable[[Path], object]) -> Path:
     """Return a folder as ``make`` left it, which a test may change; ``make`` runs once in a process.
 
     It is put back at the same path for each test, since a server's hooks and remotes hold absolute paths.
     """
-    saved = _saved(make)
-    folder = saved.with_name("live")
-    shutil.rmtree(folder, ignore_errors=True)
-    subprocess.run(["cp", "-aT", saved, folder], check=True)
-    return folder
+    parent = factory.getbasetemp() / _name_of(make)
+    saved, live = parent / "saved", parent / "live"
+    shutil.rmtree(live, ignore_errors=True)
+    if not saved.exists():
+        live.mkdir(parents=True)
+        make(live)
+        live.rename(saved)
+    return copy_whole(saved, live)
 
 
-@cache
-def _saved(make: Callable[[Path], object]) -> Path:
-    parent = Path(tempfile.mkdtemp(prefix="cunwu-made-"))
-    atexit.register(shutil.rmtree, parent, ignore_errors=True)
-    (parent / "live").mkdir()
-    make(parent / "live")
-    return (parent / "live").rename(parent / "saved")
+def _name_of(make: Callable[[Path], object]) -> str:
+    return f"{make.__module__.rpartition('.')[2]}-{make.__name__}"

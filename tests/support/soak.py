@@ -15,7 +15,7 @@ def with_soak(cases: Collection[object], *further: object) -> list[object]:
 
 
 def in_turn(cases: Collection[object], modes: Collection[object], *further: object) -> list[object]:
-    """Return every case in every mode; `make test` takes the modes in turn, and leaves out ``further``."""
+    """Return every case in every mode; the tiers take the modes in turn, and leave out ``further``."""
     chosen = list(zip((case for case in cases if case not in further), cycle(modes)))
     pairs = [(case, mode) for case in cases for mode in modes]
     return [pytest.param(*pair, marks=() if pair in chosen else pytest.mark.soak) for pair in pairs]

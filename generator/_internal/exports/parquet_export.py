@@ -73,8 +73,8 @@ def _value(cell: Cell, column: ExportColumn) -> Cell:
 
 def _pyarrow() -> tuple[Any, Any]:
     try:
-        import pyarrow  # type: ignore[import-not-found, import-untyped, unused-ignore]
-        import pyarrow.parquet  # type: ignore[import-not-found, import-untyped, unused-ignore]
+        import pyarrow
+        import pyarrow.parquet
     except ImportError:
         raise SetupError(
             _("导出 parquet 要先安装 pyarrow：pip install 'cunwu-….whl[export]'；或改用 --format sqlite")

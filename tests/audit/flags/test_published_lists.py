@@ -9,13 +9,12 @@ from tests.support.once import as_first_made
 from tests.support.publish.listed_county import county_with_list
 from tests.support.publish.shown_county import LIST, PERSONS, VILLAGE, ShownCounty
 
-pytestmark = pytest.mark.slow
 SEAL = f"{VILLAGE}/subsidy/2026Q2--elderly.sealed.yaml"
 
 
 @pytest.fixture
-def county() -> ShownCounty:
-    return ShownCounty(as_first_made(county_with_list))
+def county(tmp_path_factory: pytest.TempPathFactory) -> ShownCounty:
+    return ShownCounty(as_first_made(tmp_path_factory, county_with_list))
 
 
 def asked(county: ShownCounty) -> list[str]:

@@ -37,7 +37,6 @@ def addresses(said: Path) -> tuple[str, str]:
     return site, desk
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", with_soak(("one village", "whole"), "whole"))
 def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(tmp_path: Path, size: str):
     home, said = tmp_path / "demo", tmp_path / "said"

@@ -50,9 +50,8 @@ def test_a_desk_in_use_keeps_its_accounts_and_mends_an_older_or_damaged_copy(tmp
         assert "审计".encode() in paths.accounts_copy.read_bytes()
 
 
-@pytest.mark.slow
-def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_draft():
-    server, lists = server_with_lists()
+def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_draft(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     paths = DeskPaths(server.store)
     desk = with_clerk(paths.home)
     clerk = desk.accounts.named("报账")
@@ -92,9 +91,8 @@ def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_
     assert lists.git(*git, "log", "--format=%s", BRANCH).split() == ["等待审核", "从备份恢复名单"]
 
 
-@pytest.mark.slow
-def test_a_backup_names_the_receipt_that_it_leaves_out():
-    server, lists = server_with_lists()
+def test_a_backup_names_the_receipt_that_it_leaves_out(tmp_path_factory):
+    server, lists = server_with_lists(tmp_path_factory)
     (receipt,) = server.work.glob("receipts/*/*.jpg")
     name = f"{receipt.parent.name}/{receipt.name}"
     receipt.unlink()

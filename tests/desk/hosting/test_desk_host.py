@@ -93,6 +93,7 @@ def test_a_huge_file_and_a_stopped_desk_are_answered_in_chinese_and_no_log_has_a
 
 
 @pytest.mark.parametrize("name", [NAME, f"{NAME.upper()}:8443", f"audit.{NAME}", "cunwu.example"])
+@pytest.mark.usefixtures("system_tools")
 def test_the_desk_may_not_have_the_name_of_a_public_site(name: str):
     done = cunwu("server-config", "caddy", "--name", NAME, "--desk", name)
 

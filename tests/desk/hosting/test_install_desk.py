@@ -69,7 +69,7 @@ def test_systemd_accepts_both_services(tmp_path: Path):
 
 
 @pytest.fixture
-def place() -> Iterator[tuple[Path, Path]]:
+def place(system_tools: None) -> Iterator[tuple[Path, Path]]:
     with readable_place() as (folder, program):
         try:
             yield folder, program
@@ -83,7 +83,6 @@ def as_user(name: str, *words: str | Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd="/", env=left_alone(), capture_output=True, text=True, check=False)
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(
     os.geteuid() != 0 or Path("/run/systemd/system").is_dir(),
     reason="only root makes users, and no service of a test may outlive it",

@@ -16,8 +16,6 @@ from tests.support.desk.lists import apart, brought, listing
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
 
-pytestmark = pytest.mark.slow
-
 
 def kill_at_move(clone: Repo, state: str) -> None:
     """Have git kill the desk and itself once, when a ref's move is "prepared" (locked) or "committed"."""
@@ -67,8 +65,10 @@ MOMENTS: dict[str, tuple[Callable[[Publishing], None], SubmissionStatus]] = {
 
 
 @pytest.mark.parametrize("moment", MOMENTS)
-def test_an_approval_of_a_list_is_whole_or_has_not_happened(moment: str):
-    county, (prepare, state) = new_publishing(), MOMENTS[moment]
+def test_an_approval_of_a_list_is_whole_or_has_not_happened(
+    moment: str, tmp_path_factory: pytest.TempPathFactory
+):
+    county, (prepare, state) = new_publishing(tmp_path_factory), MOMENTS[moment]
     before, table = (county.lists.root / LIST_NAME).read_bytes(), county.shorter_list()
     handed, reviewer = county.desk.hand_in(table), county.office.reviewers()[0]
     prepare(county)
@@ -84,8 +84,8 @@ def test_an_approval_of_a_list_is_whole_or_has_not_happened(moment: str):
     assert county.server_lists.output("show", f"main:{LIST_NAME}") == table.content
 
 
-def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there():
-    county = new_publishing()
+def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there(tmp_path_factory):
+    county = new_publishing(tmp_path_factory)
     kill_at_move(county.lists, "committed")
 
     killed(lambda: county.desk.hand_in(county.shorter_list()))
@@ -94,8 +94,8 @@ def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there():
     assert (county.office.submissions(), county.lists.git("branch", "--list", "desk/*")) == ([], "")
 
 
-def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved():
-    county = new_publishing()
+def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved(tmp_path_factory):
+    county = new_publishing(tmp_path_factory)
     handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.reviewers()[0]
     kill_at_move(county.lists, "committed")
 
@@ -105,8 +105,8 @@ def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approv
     assert county.desk.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
 
 
-def test_a_revert_that_reached_only_the_lists_leaves_the_list_public():
-    county = new_publishing()
+def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_factory):
+    county = new_publishing(tmp_path_factory)
     table, reviewer = county.shorter_list(), county.office.reviewers()[0]
     name = county.desk.sign_off(county.desk.hand_in(table).name, reviewer).name
     kill_at_move(county.lists, "committed")
@@ -118,8 +118,8 @@ def test_a_revert_that_reached_only_the_lists_leaves_the_list_public():
     assert (county.lists.root / LIST_NAME).read_bytes() == table.content
 
 
-def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again():
-    county = new_publishing()
+def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again(tmp_path_factory):
+    county = new_publishing(tmp_path_factory)
     county.desk.sign_off(county.desk.hand_in().name, county.office.reviewers()[0])
     county.hook("post-receive", 'rm "$0"; kill -9 0')
     county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{county.folder}/asked"', of_lists=True)

@@ -27,15 +27,14 @@ from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
 from tests.support.publish.erasure import LEDGER, holders, open_server
 
-pytestmark = pytest.mark.slow
 NEIGHBOUR = "content/qingxi/zhuyuan/finance/2026-08.csv"
 TECHNICAL = re.compile("git|仓库|远端|分支|电脑|/")
 VALUE = "误写的一句话"
 
 
 @pytest.fixture
-def county() -> Publishing:
-    return new_publishing()
+def county(tmp_path_factory: pytest.TempPathFactory) -> Publishing:
+    return new_publishing(tmp_path_factory)
 
 
 def approved(county: Publishing, table: SubmittedTable | None = None) -> Submission:

@@ -74,8 +74,8 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
     assert "2026-07,村集体" in marks and "2026-08,村集体" not in marks
 
 
-def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records():
-    publishing = new_publishing()
+def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records(tmp_path_factory):
+    publishing = new_publishing(tmp_path_factory)
     mark = publishing.desk.root / "content/qingxi/qingshi/reconciled.csv"
     statement = publishing.lists.root / "content/qingxi/qingshi/_bank/2026-08--1.csv"
 

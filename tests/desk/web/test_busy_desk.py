@@ -97,7 +97,6 @@ def filled(disk: Path) -> Iterator[None]:
     (disk / "filler").unlink()
 
 
-@pytest.mark.slow
 def test_a_full_disk_is_named_at_every_step_and_each_works_once_there_is_room(tmp_path: Path):
     with own_disk(tmp_path / "disk") as disk:
         desk = Desk(lean_git_county(disk / "county"), disk / "home")

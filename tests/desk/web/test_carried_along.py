@@ -149,7 +149,6 @@ def test_a_computed_cell_and_one_s_own_second_thought_replace_nobody_s_entry(des
     assert "已收 4000.00 → 5000.00。请问清" in clerk.get(contract(township, "已收", "5000")).text
 
 
-@pytest.mark.slow
 def test_the_public_page_names_all_who_prepared_a_merged_correction(desk: Desk, county: Path):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     site = county.parent / "www"

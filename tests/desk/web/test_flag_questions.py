@@ -162,9 +162,8 @@ def test_a_flag_that_was_answered_and_closed_after_its_fix_opens_when_the_fix_is
     assert "现在又列出来了" in clerk.get(address).text
 
 
-@pytest.mark.slow
-def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_repository():
-    publishing, name = new_publishing(), "content/qingxi/qingshi/flags.csv"
+def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_repository(tmp_path_factory):
+    publishing, name = new_publishing(tmp_path_factory), "content/qingxi/qingshi/flags.csv"
     head = publishing.server.git("rev-parse", "main")
     publishing.push_by_hand(name, with_step(b"", Step("a", StepKind.ASK, AS_OF)), is_list=True)
     links, header = name.replace("flags", "links"), "序号,日期,金额,关联,决议,填写人,填写日\n"

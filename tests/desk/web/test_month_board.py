@@ -156,7 +156,6 @@ def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
     assert re.findall("送出|存成文件|bundle", clerk.get("/done").text + page.text) == []
 
 
-@pytest.mark.slow
 def test_a_table_is_called_public_only_while_the_served_site_has_this_very_content(
     county: Path, tmp_path: Path
 ):
@@ -194,7 +193,6 @@ def test_a_table_is_called_public_only_while_the_served_site_has_this_very_conte
     assert heading(clerk.get(approved(clerk, supervisor, sheet, reason="组写错了"))) == "正在公开"
 
 
-@pytest.mark.slow
 def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Path, tmp_path: Path):
     site = tmp_path / "www"
     desk = Desk(county, tmp_path / "home", site)
@@ -217,7 +215,6 @@ def test_a_reverted_table_is_called_gone_only_while_it_is_not_served(county: Pat
     assert "县里换回了旧网页" in desk.person("administrator").get("/").text
 
 
-@pytest.mark.slow
 def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(county: Path, tmp_path: Path):
     site = tmp_path / "www"
     publish(county, site)
@@ -346,7 +343,6 @@ def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: 
     assert heading(clerk.get(address)) == "已撤回"
 
 
-@pytest.mark.slow
 def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
     rows = [
         f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"

@@ -76,8 +76,8 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     assert "<h1>后来又改过" in clerk.get(page).html.replace("</svg>", "<h1>")
 
 
-def test_a_nil_list_reaches_the_server_and_adds_nothing_to_the_lists():
-    publishing = new_publishing()
+def test_a_nil_list_reaches_the_server_and_adds_nothing_to_the_lists(tmp_path_factory):
+    publishing = new_publishing(tmp_path_factory)
     desk, tip = publishing.desk, publishing.lists.git("rev-parse", "main")
     path = publishing.lists.root / "content" / QINGSHI / "subsidy/2026Q4.csv"
     table = desk.table(f"content/{QINGSHI}/subsidy/2026Q4.csv", b"", register={"类型": "本期无"})

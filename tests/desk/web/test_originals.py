@@ -261,7 +261,7 @@ def test_an_erased_receipt_takes_only_the_drafts_that_may_hold_it(desk, county):
 
     assert "县里删去了一张票据" in clerk.get(with_receipt).text
     assert clerk.get(without).status == 200
-    stored = next(desk.context.whole_county().config.settings.receipts.rglob(f"{digest}.*"))
+    stored = min(desk.context.whole_county().config.settings.receipts.rglob(f"{digest}.*"))
     stored.unlink()
     again = attach(clerk, without)
     assert (again.status, "上面有卡号" in again.text, stored.exists()) == (422, True, False)

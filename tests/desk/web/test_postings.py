@@ -7,13 +7,11 @@ import re
 from pathlib import Path
 
 import pypdf
-import pytest
 
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk
 from tests.support.desk.clerks import git, hand_in, waiting
 
-pytestmark = pytest.mark.slow
 SIGNED = {"passphrase": PASSWORD}
 DAYS = {"posted_from": "2026-10-20", "posted_to": "2026-11-05", "place": "村委会公开栏", **SIGNED}
 RECORD = "subsidy/2026Q3--elderly"

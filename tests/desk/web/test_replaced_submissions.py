@@ -5,8 +5,6 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-import pytest
-
 from generator._internal.history.corrections.published_corrections import read_histories
 from generator._internal.history.kept_histories import KeptHistories
 from tests.support.cli import cunwu
@@ -149,7 +147,6 @@ def test_a_list_beside_the_county_is_reviewed_as_the_correction_that_it_is(tmp_p
     assert clerk.get(work_of(draft)).status == 404
 
 
-@pytest.mark.slow
 def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_days(desk: Desk, county: Path):
     changed(county, "site_config/county.yaml", ("2026-10-20", "2026-12-18"))
     git(county, "commit", "--quiet", "--all", "--message=年底")
@@ -175,7 +172,6 @@ def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_da
     )
 
 
-@pytest.mark.slow
 def test_a_history_that_is_kept_in_memory_follows_corrections_and_publications(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     config, kept = desk.context.whole_county().config, KeptHistories()

@@ -111,8 +111,13 @@ def test_no_copy_at_the_desk_outlives_a_name_that_was_erased_by_hand(
     assert not [path for path in files if "甲施工队".encode() in path.read_bytes()]
 
 
-def test_the_countys_desk_sends_parties_to_the_lists_repository_alone() -> None:
-    publishing, content = new_publishing(), "日期,金额,对方\n2026-09-03,1.00,甲施工队\n".encode()
+def test_the_countys_desk_sends_parties_to_the_lists_repository_alone(
+    tmp_path_factory: pytest.TempPathFactory,
+) -> None:
+    publishing, content = (
+        new_publishing(tmp_path_factory),
+        "日期,金额,对方\n2026-09-03,1.00,甲施工队\n".encode(),
+    )
     name = FINANCE.replace(".csv", ".parties.csv")
     handed = publishing.desk.hand_in(replace(publishing.desk.table(), parties=content))
     reviewer = publishing.office.reviewers()[0]

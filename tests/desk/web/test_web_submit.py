@@ -13,7 +13,6 @@ from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,
-    PASSPHRASE,
     TARGET,
     Clerk,
     enrolled,
@@ -195,59 +194,6 @@ def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(cler
     assert "乙.csv" in home.text
 
 
-def test_a_wrong_passphrase_and_a_second_that_differs_are_reported(clerk: Clerk):
-    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    form = {
-        "role": "村务监督委员会",
-        "places": "qingxi/qingshi",
-        "passphrase": PASSPHRASE,
-        "again": "另一个密码一二三",
-    }
-    assert "两次输入的密码不一样" in clerk.post("/reviewers/new", form).text
-    short = {**form, "passphrase": "短", "again": "短"}
-    assert "密码要有 8 个字以上" in clerk.post("/reviewers/new", short).text
-
-    enrolled(clerk)
-    wrong = reviewed(clerk, waiting(clerk), passphrase="不是这个密码一二三")
-
-    assert wrong.status == 409
-    assert "密码不对，没有签署。还可以试 4 次" in wrong.text
-    assert re.search(r'<option value="qingxi-qingshi-[0-9a-f]{4}" selected>', wrong.html)
-    assert PASSPHRASE not in wrong.html
-
-
-def test_the_passphrase_is_nowhere_on_disk(clerk: Clerk, county: Path):
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    enrolled(clerk)
-    reviewed(clerk, waiting(clerk))
-
-    for folder in (county, clerk.context.home):
-        for path in folder.rglob("*"):
-            assert not path.is_file() or PASSPHRASE.encode() not in path.read_bytes(), path
-
-
-def test_a_returned_submission_is_shown_to_the_clerk_with_the_reason(clerk: Clerk):
-    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    enrolled(clerk)
-    address = waiting(clerk)
-
-    assert "退回要写原因" in reviewed(clerk, address, act="return").text
-    clerk.follow(reviewed(clerk, address, act="return", reason="请附合同"))
-
-    assert "请附合同" in clerk.get("/").text
-    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
-    assert "青石村 2026年10月 财务收支 3 行 新的一期" in page.text
-
-
-def test_the_clerk_may_take_back_what_still_waits(clerk: Clerk):
-    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    address = waiting(clerk)
-
-    clerk.follow(clerk.post(f"/done/{address[-16:]}/undo", {"role": "报账员", "reason": "少了一笔"}))
-
-    assert "现在没有等审核的" in clerk.get("/review").text
-
-
 def test_a_list_of_persons_tells_the_reviewer_who_is_gone_and_never_enters_the_public_history(
     clerk: Clerk, county: Path
 ):
@@ -273,29 +219,6 @@ def published(clerk: Clerk, **form: str) -> str:
     address = waiting(clerk)
     clerk.follow(reviewed(clerk, address))
     return f"/done/{address[-16:]}"
-
-
-def signed(clerk: Clerk, **form: str) -> dict[str, str]:
-    reviewer = clerk.context.office.reviewers()[0].name
-    return {"reviewer": reviewer, "passphrase": PASSPHRASE, **form}
-
-
-def test_a_published_record_is_taken_back_by_two_and_a_commit_of_its_own(clerk: Clerk, county: Path):
-    address = published(clerk)
-    before = int(git(county, "rev-list", "--count", "HEAD"))
-    match = re.search(r"/done/[0-9a-f]{16}/undo", clerk.get(address).html)
-    assert match is not None
-
-    assert clerk.post(match[0], {"role": "报账员"}).status == 422
-    alone = clerk.post(match[0], {"role": "谁都行", "reason": "交早了"})
-    assert alone.status == 422
-    assert 'value="交早了"' in alone.html
-    assert (county / TARGET).exists()
-    page = clerk.follow(clerk.post(match[0], signed(clerk, role="报账员", reason="交早了")))
-
-    assert "已撤回" in page.text
-    assert not (county / TARGET).exists()
-    assert int(git(county, "rev-list", "--count", "HEAD")) == before + 1
 
 
 def test_finished_work_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, county: Path, tmp_path: Path):
@@ -362,15 +285,6 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 
 
-def test_a_reviewer_reads_every_row_and_the_sums_before_signing(clerk: Clerk):
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-
-    page = clerk.get(waiting(clerk)).text
-
-    assert "本期收入 1 笔 3,000.00 － 本期支出 1 笔 1,200.00 ＝ 本期结余（10月9日） 614,703.18" in page
-    assert "收鱼塘承包费" in clerk.get(f"{waiting(clerk)}/rows").text
-
-
 def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(clerk: Clerk):
     page = hand_in(clerk, clerk.put_in("账.csv", ledger()), role="田桂英", place="村委会公开栏")
 
@@ -378,34 +292,6 @@ def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(cler
     assert "这里写身份（例如报账员），不写姓名" in page.text
     assert page.field("place") == "村委会公开栏"
     assert clerk.context.office.submissions() == []
-
-
-def test_posting_days_are_added_when_the_paper_is_displayed(clerk: Clerk, county: Path):
-    address = published(clerk)
-    days = {"posted_from": "2026-11-20", "posted_to": "2026-12-05", "place": "村委会公开栏"}
-    register = county / "content/qingxi/qingshi/publications.csv"
-
-    assert clerk.post(f"{address}/posting", days).status == 422
-    clerk.follow(clerk.post(f"{address}/posting", signed(clerk, **days)))
-
-    last = register.read_text(encoding="utf-8").splitlines()[-1]
-    assert (
-        last == "财务收支,2026-10,1,公开,报账员,村务监督委员会,2026-11-22,2026-11-20,2026-12-05,村委会公开栏,"
-    )
-    assert git(county, "status", "--porcelain") == ""
-    assert "还没登记" not in clerk.get(address).text
-    assert clerk.post(f"{address}/posting", signed(clerk, **days)).status == 409
-
-
-def test_a_second_press_on_what_is_signed_already_says_so_again(clerk: Clerk):
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    enrolled(clerk)
-    address = waiting(clerk)
-
-    first, second = reviewed(clerk, address), reviewed(clerk, address)
-
-    assert first.onward == second.onward == f"/done/{address[-16:]}"
-    assert "审核通过，已写进公开的记录" in clerk.get("/done").text
 
 
 def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Path, tmp_path: Path):

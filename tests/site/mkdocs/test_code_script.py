@@ -5,13 +5,16 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 import segno
 import segno.encoder
-from playwright.sync_api import Browser, Page
 
 from tests.support.soak import with_soak
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser, Page
 
 SCRIPT = Path(__file__).parents[3] / "generator/_internal/site/mkdocs/theme/assets/qr.js"
 

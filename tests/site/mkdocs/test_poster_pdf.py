@@ -18,12 +18,14 @@ def document(body: str) -> str:
     return f'<html lang="zh-CN"><title>公开</title><style>body {{ font-family: {FONT} }}</style>{body}</html>'
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_the_same_sheet_is_the_same_bytes():
     html = document("<h1>公开</h1><table><thead><tr><th>列</th></tr></thead><tr><td>1</td></tr></table>")
 
     assert pdf_of(html).content == pdf_of(html).content
 
 
+@pytest.mark.usefixtures("system_tools")
 def test_a_character_without_a_font_is_reported():
     unassigned = "\U0003fff0"
 

@@ -9,12 +9,14 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, sync_playwright
 
 from tests.support.web import Quiet, served
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser, BrowserContext
 
 # The whole browser opens a window with its own pages for each context, which takes three times what the page
 # does; Debian's shell of the same build draws the page alone. CHROMIUM names the one to use instead.
@@ -88,6 +90,8 @@ def chromium() -> Iterator[Browser]:
 
     Playwright cannot be started twice in a process, and to start a browser takes as long as many a test.
     """
+    from playwright.sync_api import sync_playwright
+
     if not _browsers:
         if CHROMIUM is None:
             pytest.fail(MISSING, pytrace=False)

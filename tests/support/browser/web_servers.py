@@ -18,7 +18,7 @@ import pytest
 NGINX, CADDY = Path("/usr/sbin/nginx"), Path("/usr/bin/caddy")
 NAME, USER, PASSWORD = "cunwu.test", "auditor", "not a secret"
 _WAIT = 60
-MISSING = "{program} is missing; see scripts/setup.sh test"
+MISSING = "{program} is missing; see scripts/setup.sh system"
 
 
 @dataclass(frozen=True)

@@ -224,3 +224,9 @@ def waiting(clerk: Clerk) -> str:
 def reviewed(clerk: Clerk, address: str, **form: str) -> Page:
     reviewer = clerk.context.office.reviewers()[0].name
     return clerk.post(address, {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass", **form})
+
+
+def signed(clerk: Clerk, **form: str) -> dict[str, str]:
+    """Return ``form`` as the first reviewer signs it."""
+    reviewer = clerk.context.office.reviewers()[0].name
+    return {"reviewer": reviewer, "passphrase": PASSPHRASE, **form}

@@ -5,6 +5,8 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
+import pytest
+
 from generator._internal.desk.submissions.submission_service import (
     Submission,
     SubmissionService,
@@ -95,6 +97,6 @@ def _make(folder: Path) -> None:
     assert publishing.settle() == ""
 
 
-def new_publishing() -> Publishing:
+def new_publishing(factory: pytest.TempPathFactory) -> Publishing:
     """Return a desk that is in step with its server, and has one reviewer."""
-    return Publishing(as_first_made(_make))
+    return Publishing(as_first_made(factory, _make))

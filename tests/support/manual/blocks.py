@@ -85,7 +85,7 @@ class Reader:
     def run(self, text: str) -> subprocess.CompletedProcess[str]:
         """Run a script where the reader stands, and return how it ended."""
         return subprocess.run(
-            ["bash", "-euo", "pipefail", "-c", text + _WHERE],
+            ["sh", "-euc", text + _WHERE],
             cwd=self.folder,
             env=self.environment,
             stdin=subprocess.DEVNULL,

@@ -7,6 +7,8 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
+
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
@@ -99,19 +101,19 @@ class BackedUp(HookedServer):
         cheapen_key(self.disk, (self.folder / "srv/county-keys/backup").read_text("utf-8").strip())
 
 
-def running_server() -> BackedUp:
+def running_server(factory: pytest.TempPathFactory) -> BackedUp:
     """Return a server that has published and made its first backup."""
-    return _restored(_begin)
+    return _restored(factory, _begin)
 
 
-def server_with_lists() -> tuple[BackedUp, Repo]:
+def server_with_lists(factory: pytest.TempPathFactory) -> tuple[BackedUp, Repo]:
     """Return a server that has published and has no backup yet, and the clone of its lists' repository."""
-    server = _restored(_begin_with_lists)
+    server = _restored(factory, _begin_with_lists)
     return server, Repo(server.folder / "county-private")
 
 
-def _restored(make: Callable[[Path], None]) -> BackedUp:
-    server = BackedUp(as_first_made(make))
+def _restored(factory: pytest.TempPathFactory, make: Callable[[Path], None]) -> BackedUp:
+    server = BackedUp(as_first_made(factory, make))
     with_compiled_templates(server.work)
     return server
 

@@ -8,6 +8,8 @@ import subprocess
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
+
 from generator._internal.git.queries import stored_setting
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
@@ -137,9 +139,9 @@ class HookedServer(ShownCounty):
 _NAMESPACES = 'namespaces="git,cunwu-log,cunwu-purge"'
 
 
-def published_server() -> HookedServer:
+def published_server(factory: pytest.TempPathFactory) -> HookedServer:
     """Return a server that has published once; a test may change it."""
-    server = HookedServer(as_first_made(_begin))
+    server = HookedServer(as_first_made(factory, _begin))
     with_compiled_templates(server.work)
     return server
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from botocore.awsrequest import AWSResponse
-
 from generator._internal.publish.mirrors.bucket_client import Bucket
 
 
@@ -16,7 +14,9 @@ class Line:
         self.sent: list[Any] = []
         bucket._client.meta.events.register("before-send.s3", self.take)
 
-    def take(self, request: Any, **_others: object) -> AWSResponse:
+    def take(self, request: Any, **_others: object) -> Any:
+        from botocore.awsrequest import AWSResponse
+
         self.sent.append(request)
         answer = AWSResponse(request.url, 200, {}, None)
         answer._content = b"<DeleteResult/>"

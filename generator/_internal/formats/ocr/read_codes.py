@@ -114,10 +114,10 @@ def _text(found: zxingcpp.Barcode) -> str:
     """Return a code's content; Chinese software writes GBK without saying so."""
     for encoding in ("utf-8", "gb18030"):
         try:
-            return found.bytes.decode(encoding)
+            return str(found.bytes, encoding)
         except UnicodeDecodeError:
             continue
-    return found.text
+    return str(found.text)
 
 
 def _whole_bars(grey: Image.Image, positions: list[tuple[int, int]]) -> list[tuple[int, int]]:

@@ -52,7 +52,7 @@ def _weasyprint() -> Any:
     # WeasyPrint takes 0.6 s to import and needs system libraries, so only posters load it.
     try:
         with contextlib.redirect_stdout(io.StringIO()):  # it prints a page of advice in English
-            import weasyprint  # type: ignore[import-untyped]  # it has no types
+            import weasyprint
     except ImportError:
         raise SetupError(_('印张贴页要用 WeasyPrint，请运行：pip install "cunwu-….whl[poster]"')) from None
     except OSError:
