@@ -51,14 +51,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [make soak, make audit, sh scripts/setup.sh test && faketime -f +2y make test]
+        command:
+          - make soak
+          - make audit
+          - sh scripts/setup.sh test && datefudge "2 years" make test
     runs-on: ubuntu-latest
     timeout-minutes: 180
     container:
       image: debian:12
       options: --init --shm-size 2g --privileged # the soak's pipelines get a network of their own
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates faketime git make
+      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates datefudge git make
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: 0

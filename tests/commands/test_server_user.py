@@ -16,7 +16,7 @@ import pytest
 
 from generator._internal.model.finding import SetupError
 from generator._internal.server.nightly_job import NightlyJob
-from tests.support.counties import county_at, lean, written
+from tests.support.counties import county_at, lean, with_holidays_to_come, written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.server_places import readable_place
 
@@ -79,7 +79,7 @@ def server(place: Place) -> Place:
     done = place.run(place.program, *words)
     assert done.returncode == 0, done.stderr
     clone = Repo(place.folder / "home/clone")
-    lean(county_at(clone.root))
+    with_holidays_to_come(lean(county_at(clone.root)))
     written(clone.root, ".gitignore", "/site/\n/site-audit/\n/build/\n")
     (clone.root / "mkdocs.yml").write_bytes(
         (ROOT / "generator/_internal/scaffold/files/mkdocs.yml").read_bytes()

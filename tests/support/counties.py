@@ -93,6 +93,17 @@ def lean(root: Path) -> Path:
     return root
 
 
+def with_holidays_to_come(root: Path) -> Path:
+    """Return ``root`` with every year up to the next in its calendar: ``doctor`` asks by the real clock."""
+    calendar = root / "schemas/codes/holidays.yaml"
+    text = calendar.read_text(encoding="utf-8")
+    last = max(map(int, read_yaml(text).value))
+    years = range(last + 1, date.today().year + 2)
+    more = "".join(f'"{year}": {{notice: 虚构的通知, off: [], work: []}}\n' for year in years)
+    calendar.write_text(text + more, encoding="utf-8")
+    return root
+
+
 def changed(root: Path, file: str, *edits: tuple[str, str]) -> Path:
     """Return ``root`` with text replaced in one of its files; each old text must be there."""
     path = root / file

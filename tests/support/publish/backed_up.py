@@ -12,6 +12,7 @@ import pytest
 from generator._internal.model.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
+from tests.support.counties import with_holidays_to_come
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, HookedServer
@@ -29,6 +30,7 @@ class BackedUp(HookedServer):
 
     def make(self) -> None:
         super().make()
+        with_holidays_to_come(self.root)
         (self.folder / "收据.jpg").write_bytes(photograph())
         where = (
             "--village",
