@@ -200,6 +200,7 @@ def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: R
     assert third[own] == fourth[own]
 
 
+@pytest.mark.usefixtures("system_tools")  # macOS refuses names that are no UTF-8
 def test_only_new_commits_are_read_until_the_history_is_rewritten(
     records: Records, tmp_path: Path, monkeypatch
 ):

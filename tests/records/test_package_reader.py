@@ -201,6 +201,7 @@ def test_a_private_root_elsewhere_is_named_by_its_own_folder_alone(tmp_path: Pat
     assert verdict_on(root).lines == ["secret/dong/xi/subsidy/2025Q4--elderly.csv:2:金额:product"]
 
 
+@pytest.mark.usefixtures("system_tools")  # macOS refuses names that are no UTF-8
 def test_a_file_name_that_is_no_utf8_can_still_be_printed(tmp_path: Path):
     root = county_at(tmp_path)
     Path(os.fsdecode(bytes(root / VILLAGE / "finance") + b"/2026-03\xff.csv")).write_bytes(b"x")

@@ -116,6 +116,7 @@ def test_a_program_s_crew_builds_a_site_that_can_be_put_out(root: Path, tmp_path
     assert (folder / SLUG / "index.html").is_file() and unstamped == ""
 
 
+@pytest.mark.usefixtures("system_tools")  # a hand is forked on Linux only
 def test_a_ready_hand_builds_in_a_process_of_its_own(root: Path):
     code = (
         "import sys; from pathlib import Path; from generator.pipeline.ready_hand import ReadyHand;"

@@ -31,7 +31,7 @@ _is_guarding = False
 
 @pytest.fixture(scope="session")
 def system_tools() -> None:
-    """Let a test use the programs, libraries and fonts that only `make test-system` installs."""
+    """Let a test count on Linux, and on the programs, libraries and fonts of `make test-system`."""
 
 
 def tier_of(path: Path, fixtures: Collection[str]) -> str:
