@@ -103,6 +103,7 @@ def test_the_desk_may_not_have_the_name_of_a_public_site(name: str):
 @pytest.mark.parametrize(
     "name", ["tianbao.test", "http://tianbao.test", "http://127.0.0.1:8765", "a;b", "a:99999"]
 )
+@pytest.mark.usefixtures("system_tools")
 def test_nginx_gets_no_desk_without_tls_or_with_a_malformed_name(name: str):
     done = cunwu("server-config", "nginx", "--name", NAME, "--desk", name)
 

@@ -68,7 +68,7 @@ class Stretches:
         if not len(self.owner):
             return []
         scale_x, scale_y = size[0] / self.width, size[1] / self.height
-        count = int(self.owner.max()) + 1
+        count = int(np.max(self.owner)) + 1
         lefts, tops = np.full(count, np.inf), np.full(count, np.inf)
         rights, bottoms = np.full(count, -np.inf), np.full(count, -np.inf)
         cosine, sine = math.cos(slant), math.sin(slant)
@@ -139,7 +139,7 @@ def _connected(
 ) -> NDArray[np.int64]:
     """Return for each run of pixels the number of the stretch that it belongs to."""
     # Rows laid end to end, so that the runs which touch a run from above are found by bisection.
-    stride = int(ends.max(initial=0)) + 2
+    stride = int(np.max(ends, initial=0)) + 2
     first = np.searchsorted(rows * stride + ends, (rows - 1) * stride + starts)
     counts = np.searchsorted(rows * stride + starts, (rows - 1) * stride + ends, "right") - first
     lower = np.repeat(np.arange(len(rows)), counts)

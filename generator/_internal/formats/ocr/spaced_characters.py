@@ -222,5 +222,5 @@ def _cut_out(picture: Image.Image, box: Box) -> Image.Image:
     """Return one character as black on white, however its part of the paper is lit."""
     area = (box.left - 1, box.top - 1, box.right + 1, box.bottom + 1)
     grey = np.asarray(picture.crop(area).convert("L"), np.float32)
-    dark, background = float(grey.min()), float(np.quantile(grey, 0.85))
+    dark, background = float(np.min(grey)), float(np.quantile(grey, 0.85))
     return Image.fromarray((np.clip((grey - dark) / max(background - dark, 1), 0, 1) * 255).astype(np.uint8))
