@@ -122,6 +122,7 @@ _DATA_FOLDERS = (
     "checks/bank_marks/",
     "workbooks/",
     "records/saved/",
+    "tables/",
 )
 
 

@@ -9,15 +9,15 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid, day_cell
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.quoting import typed
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
 from generator._internal.importer.recognise.columns.dropped_columns import may_match_unmapped_field
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, MappedColumn, TableBlock
 from generator._internal.importer.recognise.filling.category_words import (
     category_of_the_rest,
     recognise_category,
 )
-from generator._internal.importer.recognise.filling.short_days import whole_days
-from generator._internal.importer.recognise.split_tables import SheetTable
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn, TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.short_days import whole_days
 
 
 def amounts_of_both(

@@ -7,8 +7,8 @@ from inspect import Parameter, Signature
 from typing import Any
 
 from generator._compat.former_calls import FormerConstructor
+from generator._compat.former_tables import ReadContext
 from generator._internal.formats.cells import amounts
-from generator._internal.importer.recognise.rows.row_records import ReadContext
 from generator._internal.messages import _
 from generator._internal.site.village.period import group_filter, period_page
 

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.importer.recognise.footers import Footer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.register_entry import entry_for, register_line_text, with_line
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Publication
 from generator._internal.records.find_files import walk_county
+from generator._internal.tables.heading.footers import Footer
+from generator._internal.tables.rows.row_records import Record
 from tests.support.counties import county_at
 
 DAY = date(2026, 4, 8)

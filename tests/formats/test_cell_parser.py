@@ -15,8 +15,8 @@ from generator._internal.formats.cells.date_parser import day_of_serial, read_da
 from generator._internal.formats.cells.grid import day_cell, formatted_cell, number_cell, text_cell
 from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.formats.cells.units import stated_factor, unit_of_heading
-from generator._internal.importer.recognise.footers import Footer, read_footer
 from generator._internal.model.item import Field
+from generator._internal.tables.heading.footers import Footer, read_footer
 
 
 def column(kind: str, **more: object) -> Field:

@@ -13,8 +13,8 @@ from generator._internal.importer.account.cell_dispositions import (
     classify_cells,
     without_disposition,
 )
-from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.prove.verdict import GivenFigure, Witness
+from generator._internal.tables.cell_findings import FindingFactory
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import errors, put
 from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, hint, sheet

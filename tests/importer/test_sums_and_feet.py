@@ -9,8 +9,8 @@ import pytest
 
 from generator._compat.former_totals import RunningTotals
 from generator._internal.formats.cells.grid import Grid, text_cell
-from generator._internal.importer.recognise.footers import Footer
 from generator._internal.model.item import Field
+from generator._internal.tables.heading.footers import Footer
 from generator._internal.workbooks.open_file import unscrambled
 
 FIELDS = {

@@ -10,7 +10,6 @@ from pathlib import Path
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.formats.cells.grid import BLANK, Workbook
 from generator._internal.importer.account.cell_dispositions import CellSpan
-from generator._internal.importer.cell_findings import HIDDEN, CellFinding, SkippedCells
 from generator._internal.importer.documents.fields.document_account import SourceLine
 from generator._internal.importer.prove.verdict import TableVerdict
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -22,6 +21,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import RegisterKind
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
 @dataclass(slots=True)

@@ -18,13 +18,11 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.row_updates import are_updates
 from generator._internal.formats.cells.amounts import is_plain_decimal, written
 from generator._internal.formats.cells.header_names import is_serial, serial_text
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.check_tables import check_tables
 from generator._internal.importer.prove.preview_checks import public_phone_numbers
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, key_of, with_new_receipts
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, target_of
 from generator._internal.importer.write.row_references import referred_keys
@@ -40,6 +38,8 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import stored_file
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.rows.row_records import Record
 
 _LAST_DIGITS = re.compile(r"[0-9]{1,9}$")
 _NAMED_COLUMNS = 8

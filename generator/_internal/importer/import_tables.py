@@ -18,7 +18,6 @@ from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.ocr.reader import use_models
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
 from generator._internal.importer.prove.given_figures import compare_given
@@ -30,8 +29,8 @@ from generator._internal.importer.read.balance_formulas import with_balance_form
 from generator._internal.importer.read.cell_edits import with_edits
 from generator._internal.importer.receipts.keep_receipts import unmoved_receipt_findings, with_kept_receipts
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange, with_new_receipts
+from generator._internal.importer.recognise.answers.given_rows import answers_for
 from generator._internal.importer.recognise.answers.saved_mappings import SavedMappings
-from generator._internal.importer.recognise.columns.added_columns import completed
 from generator._internal.importer.recognise.identity.own_words import IdentityCheck, own_words
 from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
@@ -47,7 +46,6 @@ from generator._internal.importer.recognise.last_balances import (
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.published_rows import Cells, rows_by_day
 from generator._internal.importer.recognise.recognise_tables import recognise_tables
-from generator._internal.importer.recognise.rows.row_answers import answers_for
 from generator._internal.importer.write.borrowed_openings import hold_borrowed_openings
 from generator._internal.importer.write.follow_corrections import follow_corrections
 from generator._internal.importer.write.import_target import ImportState, is_outside, path_of, target_of
@@ -77,6 +75,8 @@ from generator._internal.records.csv_file import read_csv
 from generator._internal.records.find_files import LEDGER, County, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.table_reader import TableReader
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.columns.added_columns import completed
 from generator._internal.workbooks.open_file import open_workbook
 
 

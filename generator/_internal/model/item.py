@@ -80,6 +80,12 @@ class RowRules(NamedTuple):
     openings: tuple[str, ...] = ()
     # Of the register: the names of the items whose periods are months.
     monthly_items: tuple[str, ...] | None = None
+    # The labels of the total rows that are records, and whether any row may add up or break down others.
+    kept_totals: tuple[str, ...] = ()
+    has_sums: bool = False
+    period_kind: str | None = None
+    # Of a ledger: each word that suggests a category, with its side.
+    keywords: tuple[tuple[str, str], ...] = ()
 
 
 @frozen

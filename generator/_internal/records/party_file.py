@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import read_stored_day
+from generator._internal.formats.cells.header_names import PARTY_COLUMNS
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.model.frozen import frozen
@@ -23,7 +24,7 @@ from generator._internal.model.table import ERASED, Table
 from generator._internal.records.source_file import PARTIES_SUFFIX
 from generator._internal.system.lazy_regex import lazy_regex
 
-HEADER = ("序号", "日期", "摘要", "金额", "对方", "经办人", "审批人")
+HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
 # The names that later sheets replaced; a file has these columns only if there are any.
 _FORMER = ("原对方", "原经办人", "原审批人")
 # A heading names one of ``Parties`` by its place, or the other party of only one side.

@@ -25,7 +25,7 @@ from generator._internal.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, FindingError, Place
 from generator._internal.system.lazy_regex import lazy_regex
-from generator._internal.workbooks.cell_finding import CellFinding
+from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.workbooks.picture_sheet import FORM, is_picture, read_picture_grids
 
 SIZE_LIMIT = 32 * 1024 * 1024

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -10,6 +11,12 @@ from generator._internal.model.item import DisclosureItem
 
 NAMES_DURING = ("full", "mask")
 NAMES_AFTER = ("totals", "mask")
+_PERSON_HEADING = re.compile(
+    "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
+    "被救助|被帮扶|"
+    "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
+)
+_NUMBER_HEADING = re.compile("人数|数量|金额|电话|号|证|数$")
 # Headings of identifiers: no table may have them; the importer drops them and checks refuse them.
 _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("citizen-id", re.compile(r"身份证|证件号|公民身份|残疾证号|户口号|户口簿号|居住证号|护照号")),
@@ -49,3 +56,9 @@ def refuse_personal_columns(item: DisclosureItem) -> None:
             if personal_heading(heading, of_persons=item.is_private):
                 problem = _("不能有「{column}」这一列：公开的表里不放这类个人信息").format(column=heading)
                 raise SetupError(problem, file=item.source, key=f"fields.{field.name}")
+
+
+@lru_cache(maxsize=4096)
+def is_person_heading(heading: str) -> bool:
+    """Return whether a column lists persons who are no officials."""
+    return bool(_PERSON_HEADING.search(heading)) and not _NUMBER_HEADING.search(heading)

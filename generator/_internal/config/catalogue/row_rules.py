@@ -30,6 +30,15 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
             for side in ("carried", "opening")
             for word in _words(checks, "sides", "rules", side, category)
         ),
+        kept_totals=tuple(_words(checks, "total", "total")),
+        has_sums=not checks.keys().isdisjoint(("total", "of_which", "period_balance")),
+        period_kind=item.period_kind,
+        keywords=tuple(
+            (word, side)
+            for side, kinds in item.suggested.items()
+            for words in kinds.values()
+            for word in words
+        ),
     )
     return replace(item, schema=replace(item.schema, rows=rules))
 

@@ -21,7 +21,6 @@ from generator._internal.desk.web.uploads import ImportSummary, TableHints, Uplo
 from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.cells.row_words import ANSWERS
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.check_document import DocumentDraft, check_document
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.import_row import TableSoFar, import_row
@@ -38,6 +37,7 @@ from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village, distinct_names
 from generator._internal.privacy.detectors.fact_words import NAMED_KINDS
 from generator._internal.records.find_files import County
+from generator._internal.tables.cell_findings import CellFinding
 
 # A hundred ledgers of 300 rows; the smallest upload counts as one of 100 rows.
 _CACHED_CELLS, _CELLS_OF_ANY = 450_000, 1_000

@@ -17,6 +17,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
 
 SERIAL = ("序号", "编号", "序", "顺序号", "NO.", "No.", "NO", "No", "行次")
+PARTY_COLUMNS = ("对方", "经办人", "审批人")
 VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区", "村(居)", "村别", "村(社区)名称")
 _IDENTIFIERS = ("citizen-id", "account", "phone")
 _AMOUNT = ("金额", "数额", "金额(元)", "发生额", "金额数", "发生金额", "交易金额", "款额")

@@ -12,9 +12,9 @@ from enum import StrEnum
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
 
 
 class Disposition(StrEnum):

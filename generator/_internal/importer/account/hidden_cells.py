@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from generator._internal.formats.cells.grid import Grid, cell_name, column_name
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
-from generator._internal.importer.recognise.split_tables import row_texts
 from generator._internal.messages import _
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.heading.split_tables import row_texts
 
 _MAX_LISTED = 6
 

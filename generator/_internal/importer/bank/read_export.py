@@ -27,10 +27,10 @@ from generator._internal.formats.cells.date_parser import day_of_serial, read_da
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, cell_name
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel, heading_at
 from generator._internal.messages import _
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.heading.header_rows import HeadingLabel, heading_at
 from generator._internal.workbooks.open_file import open_workbook
 from generator._internal.workbooks.picture_sheet import is_picture
 

@@ -10,7 +10,6 @@ from pathlib import Path
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.quoting import quoted
-from generator._internal.importer.cell_findings import HIDDEN, CellFinding
 from generator._internal.importer.documents.document_yaml import DocumentText, document_text, fields_of
 from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
 from generator._internal.importer.import_results import ImportedTable, ImportReport
@@ -38,6 +37,7 @@ from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import stored_file
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 
 @frozen

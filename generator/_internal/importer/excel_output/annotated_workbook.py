@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from generator._internal.formats.cells import grid
-from generator._internal.importer.cell_findings import TO_CORRECT, CellFinding
 from generator._internal.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
@@ -25,6 +24,7 @@ from generator._internal.importer.excel_output.workbook import (
 )
 from generator._internal.messages import N_, _
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import TO_CORRECT, CellFinding
 
 _MARKER = "cunwu import"
 _FILLS = {

@@ -12,7 +12,6 @@ from collections.abc import Iterator, Sequence
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates, written_time
-from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.identity.own_words import OwnWords
 from generator._internal.importer.recognise.identity.path_parts import (
     GROUP,
@@ -31,6 +30,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
 )
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.finding import Finding, Place
+from generator._internal.tables.layouts.group_names import OF_A_GROUP
 
 _LIKE_A_PLACE = re.compile(r"[\u4e00-\u9fff](?:村|社区|嘎查|镇|乡|街道|苏木)(?: |$)")
 _LIKE_A_TIME = re.compile("[0-9年月季]")

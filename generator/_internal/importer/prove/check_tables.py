@@ -11,7 +11,6 @@ from datetime import date
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.row_updates import adds_receipts
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.given_figures import with_reasons
 from generator._internal.importer.prove.preview_checks import (
@@ -33,6 +32,7 @@ from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.records.find_files import County
+from generator._internal.tables.cell_findings import CellFinding
 
 
 def check_tables(

@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import GivenFigure, TableSums, Witness, money
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import DraftRegisterLine
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
+from generator._internal.tables.cell_findings import CellFinding
 
 
 def names_of(table: ImportedTable, sums: TableSums) -> tuple[str, ...]:

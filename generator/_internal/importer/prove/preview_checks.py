@@ -15,7 +15,6 @@ from generator._internal.checks.arithmetic.derived_cells import redundant_cells,
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.grid import cell_name
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import TargetFile
 from generator._internal.messages import WORDING, _
@@ -36,6 +35,7 @@ from generator._internal.records.document_file import read_document
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
+from generator._internal.tables.cell_findings import CellFinding
 
 _NO_SALT = "0" * 64
 # Errors only in a draft, where one word fixes them; published tables are not held back for them.

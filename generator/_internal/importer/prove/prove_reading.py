@@ -14,11 +14,11 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid, SeenCell, cell_name
 from generator._internal.formats.cells.header_names import is_serial
-from generator._internal.importer.cell_findings import CellFinding, SkippedCells
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import CellFinding, SkippedCells
 
 Sheets = Mapping[tuple[str, str], Grid]
 _ZERO = Decimal(0)

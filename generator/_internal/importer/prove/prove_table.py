@@ -16,17 +16,18 @@ from typing import Any
 from generator._internal.checks.arithmetic.balances import PeriodBalance, RunningBalance
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, answer_address
-from generator._internal.importer.prove.claim import Claim
-from generator._internal.importer.prove.likely_typo import with_likely_row
 from generator._internal.importer.prove.verdict import TableSums, TableVerdict, Witness
-from generator._internal.importer.recognise.last_balances import Closings, Series, series_columns
+from generator._internal.importer.recognise.last_balances import Closings, series_columns
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.figure_line import GROSS, NET
-from generator._internal.importer.recognise.rows.make_lines import added_up, ledger_sides, money_names
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.messages import _
+from generator._internal.tables.answers import Series
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
+from generator._internal.tables.rows.figure_line import GROSS, NET
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import added_up, ledger_sides, money_names
+from generator._internal.tables.sums.claim import Claim
+from generator._internal.tables.sums.likely_typo import with_likely_row
 
 _ZERO = Decimal(0)
 
@@ -42,7 +43,7 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     draft = replace(draft, findings=(*draft.findings, *findings))
     if not draft.is_sound:
         return draft, TableVerdict()
-    sides, balance = ledger_sides(draft.item), draft.item.schema.name_of("balance")
+    sides, balance = ledger_sides(draft.item.schema), draft.item.schema.name_of("balance")
     if sides is None or balance is None:
         return replace(draft, findings=(*draft.findings, *_wrong_counts(draft))), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
@@ -59,7 +60,7 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
 
 def with_guesses_of(verdict: TableVerdict, draft: ParsedTable) -> TableVerdict:
     """Return ``verdict`` with the guessed categories that ``draft`` has now."""
-    sides = ledger_sides(draft.item)
+    sides = ledger_sides(draft.item.schema)
     return replace(verdict, guessed=_guessed_sums(draft, sides)) if verdict.guessed and sides else verdict
 
 
@@ -82,10 +83,10 @@ def _wrong_counts(draft: ParsedTable) -> Iterator[CellFinding]:
 
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
-    item, fields = draft.item, added_up(draft.item)
+    item, fields = draft.item, added_up(draft.item.schema)
     if not fields or fields[0].unit != "元" or item.has_check(Total) or item.has_check(PeriodBalance):
         return TableVerdict()
-    names = money_names(item)
+    names = money_names(item.schema)
     filled = [name for name in names if any(record.cells[name] for record in draft.records)]
     if not filled:
         return TableVerdict()

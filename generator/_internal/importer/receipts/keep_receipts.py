@@ -13,16 +13,16 @@ from decimal import Decimal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.text_table import normalise_number
 from generator._internal.formats.cells.amounts import is_plain_decimal
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.receipts.receipt_changes import key_of, moved_finding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import path_of
 from generator._internal.importer.write.stored_rows import stored_rows
 from generator._internal.importer.write.table_csv import Row, parse_table_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.rows.row_records import Record
 
 # The roles by which a person recognises a payment: if one changes, the receipt may belong to another row.
 _IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount", "voucher")

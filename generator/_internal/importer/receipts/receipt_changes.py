@@ -9,14 +9,14 @@ from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.invoices.invoice import Invoice
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import path_of
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, receipts_text
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.rows.row_records import Record
 
 # The roles by which a person recognises a payment: when, what for and how much.
 IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")

@@ -5,46 +5,35 @@ A cell's disposition is what became of it: imported, understood, left out or awa
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from string import ascii_letters
 
-from generator._internal.checks.arithmetic.row_arithmetic import Sums
-from generator._internal.checks.arithmetic.totals import Product
-from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.title_dates import DateMentions
 from generator._internal.importer.account.cell_dispositions import (
     CellSpan,
     classify_cells,
     without_disposition,
 )
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
-from generator._internal.importer.recognise.columns.added_columns import widened
-from generator._internal.importer.recognise.columns.column_plan import TableSetting
-from generator._internal.importer.recognise.columns.map_columns import ColumnPlan, plan_table
+from generator._internal.importer.recognise.columns.column_adviser import ColumnAdviser
 from generator._internal.importer.recognise.columns.party_columns import party_columns, with_parties
-from generator._internal.importer.recognise.filling.ditto_marks import without_ditto_marks
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources
 from generator._internal.importer.recognise.filling.fill_gaps import (
     Surroundings,
     fill_gaps,
     value_from_titles,
 )
-from generator._internal.importer.recognise.filling.group_names import group_as_entity
-from generator._internal.importer.recognise.filling.short_days import complete_dates
 from generator._internal.importer.recognise.identity.other_books import (
     VOID,
     other_body,
     other_book,
     other_list,
 )
-from generator._internal.importer.recognise.identity.sheet_units import settle_unit
 from generator._internal.importer.recognise.identity.table_identity import (
-    TableTime,
     UnidentifiedTableError,
     date_mentions_in,
     time_of,
@@ -58,14 +47,12 @@ from generator._internal.importer.recognise.identity.table_period import (
     with_whole_year,
 )
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.importer.recognise.join_tables import closings_before
 from generator._internal.importer.recognise.layouts.month_sections import ask_about_months
-from generator._internal.importer.recognise.layouts.section_labels import with_label_values
 from generator._internal.importer.recognise.layouts.subtotal_names import name_rows_by_totals
 from generator._internal.importer.recognise.meanings.debt_sides import ask_about_tenants, settle_debt_sides
 from generator._internal.importer.recognise.meanings.household_rows import ask_about_households
-from generator._internal.importer.recognise.meanings.minus_payments import normalise_signs
-from generator._internal.importer.recognise.meanings.red_figures import read_red_figures
 from generator._internal.importer.recognise.meanings.remark_meanings import note_unread_remarks
 from generator._internal.importer.recognise.parsed_table import (
     NoDraftError,
@@ -73,20 +60,22 @@ from generator._internal.importer.recognise.parsed_table import (
     TableContext,
     drafts_of,
 )
-from generator._internal.importer.recognise.rows.row_answers import RowAnswers
-from generator._internal.importer.recognise.rows.row_records import Record, TableRows
-from generator._internal.importer.recognise.rows.sheet_reader import read_sheet_table
-from generator._internal.importer.recognise.rows.stated_figures import opening_in
-from generator._internal.importer.recognise.split_tables import SheetTable, is_export
-from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.importer.recognise.value_aliases import spellings_for, suggested_words
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import LEDGER
+from generator._internal.tables.answers import Answers, Series, TableTime
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.group_names import group_as_entity
+from generator._internal.tables.read_table import read_table
+from generator._internal.tables.rows.row_answers import RowAnswers
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.rows.stated_figures import opening_in
 
-# A step takes a TableReading, may change it, and yields its findings. Cells come first, then their records.
-CELL_STEPS = (complete_dates, normalise_signs, read_red_figures)
+# Each takes an ItemReading, may change its records, and yields its findings.
 RECORD_STEPS = (
     ask_about_months,
     ask_about_households,
@@ -129,75 +118,45 @@ def draft_table(
     village, village_error = _village_of_table(sheet, table, tables[0], grid)
     time = with_whole_year(time, item, slug, village, sheet)
     require_kind(item, time, titles)
-    confirmed = sheet.context.confirmed(village, name)
-    vocabulary = Vocabulary(item.schema, confirmed.columns, of_persons=item.is_private)
-    reporter = FindingFactory(sheet.file, grid.name, sheet.context.hides, hides_all=item.is_private)
-    nearby_texts = (*titles, *labels)
-    answered_rows = sheet.context.rows.get((sheet.file, grid.name), {})
-    setting = setting_of(sheet.context, item, village, time, titles, answered_rows)
-    plan = plan_table(grid, table, vocabulary, confirmed, reporter, (grid.name, sheet.stem), setting)
-    parties = party_columns(grid, table, plan, vocabulary) if name == LEDGER else {}
-    all_rows = rows_of(table)
-    table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
-    has_villages = bool(plan.villages) or all(block.village_column is not None for block in plan.blocks)
-    if village is None and not has_villages:
-        assert village_error is not None
-        raise village_error
-    if village is not None and village.kind not in item.applies_to and not has_villages:
-        raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
-    unit = settle_unit(
-        grid, [other for other in tables if other.heading != table.heading], table, plan, reporter, labels
-    )
-    options = ParseOptions(
-        factor=unit.factor,
-        year=time.year,
-        first_day=time.period.start if time.period else None,
-        counts_from_1904=grid.counts_from_1904,
-        keeps_plain=is_export(grid, table, item.schema),
-        spellings=spellings_for(item.schema, confirmed, sheet.context.renamed),
-        suggested=suggested_words(item),
-    )
-    account = _account_in_titles(plan, item, nearby_texts, options.spellings)
-    for label in labels:
-        account |= group_as_entity(plan, item, titles, label)
-    plan.findings += [
-        reporter.finding(
-            "sheet-column-filled", None, location, under=name, column=name, source=_("标题"), value=word
-        )
-        for name, word in account.items()
-        for location in [location for location, column in plan.added.items() if column.name == name][:1]
-    ]
-    constants = {**confirmed.constants, **account}
-    filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
-    filled = without_ditto_marks(filled, table.rows, plan.blocks)
-    reading = TableReading(
-        grid, filled, table, titles, item, time.period, slug, plan, setting, reporter, options.keeps_plain
-    )
-    for cell_step in CELL_STEPS:
-        plan.findings += cell_step(reading)
-    last_closings = closings_before(result.drafts, sheet.context.closings)
+    context, nearby_texts = sheet.context, (*titles, *labels)
+    last_closings = closings_before(result.drafts, context.closings)
 
-    def closings_for(records: Sequence[Record]) -> Mapping[tuple[str, ...], Decimal]:
+    def closings_for(records: Sequence[Record]) -> Mapping[Series, Decimal]:
         period = time.period or first_period(records, item)
         return last_closings(village, item, period) if village is not None and period else {}
 
-    headings = frozenset(map(normalise_label, confirmed.columns))
-    answers = RowAnswers(answered_rows, sheet.context.answers(village, item.name), headings)
-    reading.rows = table_rows = read_sheet_table(
-        reading.filled, table, plan, item, options, constants, reporter, closings_for, answers, unit.rows
+    given = context.rows.get((sheet.file, grid.name), {})
+    answers = replace(
+        answers_of(context, item, village, time, titles, given), names=labels, closings=closings_for
     )
-    dispositions = _cell_dispositions(grid, all_rows, plan, table_rows)
+    vocabulary = Vocabulary(item.schema, answers.confirmed.columns, of_persons=item.is_private)
+    reporter = FindingFactory(sheet.file, grid.name, context.hides, hides_all=item.is_private)
+    parties: dict[int, int] = {}
+
+    def finish_plan(plan: ColumnPlan) -> Mapping[str, str]:
+        parties.update(party_columns(grid, table, plan, vocabulary) if name == LEDGER else {})
+        has_villages = bool(plan.villages) or all(block.village_column is not None for block in plan.blocks)
+        if village_error is not None and not has_villages:
+            raise village_error
+        if village is not None and village.kind not in item.applies_to and not has_villages:
+            raise UnidentifiedTableError("item-not-applicable", village=village.name, item=item.title)
+        return {**answers.confirmed.constants, **_book_in_titles(plan, item, answers, reporter)}
+
+    others = [other for other in tables if other.heading != table.heading]
+    read = read_table(grid, table, vocabulary, time, answers, reporter, ColumnAdviser(finish_plan), others)
+    reading, plan, table_rows = ItemReading(**vars(read), item=item, slug=slug), read.plan, read.rows
+    dispositions = _cell_dispositions(grid, rows_of(table), plan, table_rows)
     result.dispositions += dispositions
     table_rows.findings += without_disposition(dispositions, table_rows.findings, reporter)
     name_rows_by_totals(reading)
-    context, heading = sheet.context, table.heading.row + table.heading.depth - 1
+    heading = table.heading.row + table.heading.depth - 1
     closings, opening, is_unclassified = closings_for(reading.records), table_rows.opening, False
     if village is not None and (period := time.period or first_period(reading.records, item)):
         reading.earlier = context.earlier(village, item, period)
         is_unclassified = context.is_unclassified(village, item, period)
     sources = CategorySources(
         reading.filled,
-        table,
+        reading.table,
         context.answers(village, item.name),
         is_unclassified,
         lambda day: context.published(village, item.name).get(day, ()) if village else (),
@@ -205,14 +164,21 @@ def draft_table(
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)
     surroundings = Surroundings(
-        nearby_texts, closings, opening, reading.earlier, sources, defaults, confirmed.constants, names_books
+        nearby_texts,
+        closings,
+        opening,
+        reading.earlier,
+        sources,
+        defaults,
+        answers.confirmed.constants,
+        names_books,
     )
-    fill_gaps(table_rows, plan, item, surroundings, options.spellings, heading, reporter)
+    fill_gaps(table_rows, plan, item, surroundings, answers.spellings, heading, reporter)
     for record_step in RECORD_STEPS:
         table_rows.findings += record_step(reading)
     if parties:
         table_rows.records = list(with_parties(reading, parties))
-    origin = TableContext(item, village, time, slug, heading, opening, unit.name, nearby_texts)
+    origin = TableContext(item, village, time, slug, heading, opening, reading.unit.name, nearby_texts)
     try:
         result.drafts += drafts_of(
             table_rows,
@@ -250,6 +216,23 @@ def _identify(
         assert time.period is not None
         raise UnidentifiedTableError("schema-not-valid", item=latest.title, period=time.period.title)
     return item, time, titles
+
+
+def _book_in_titles(
+    plan: ColumnPlan, item: DisclosureItem, answers: Answers, reporter: FindingFactory
+) -> dict[str, str]:
+    """Return the account and the entity that titles and names give a ledger, and report them in ``plan``."""
+    book = _account_in_titles(plan, item, (*answers.titles, *answers.names), answers.spellings)
+    for label in answers.names:
+        book |= group_as_entity(plan, item.schema, answers.titles, label)
+    plan.findings += [
+        reporter.finding(
+            "sheet-column-filled", None, location, under=name, column=name, source=_("标题"), value=word
+        )
+        for name, word in book.items()
+        for location in [location for location, column in plan.added.items() if column.name == name][:1]
+    ]
+    return book
 
 
 def _account_in_titles(
@@ -314,15 +297,15 @@ def _cell_dispositions(
     return classify_cells(grid, rows, imported, table_rows.skipped)
 
 
-def setting_of(
+def answers_of(
     context: ImportContext,
     item: DisclosureItem,
     village: Village | None,
     time: TableTime,
     titles: Sequence[str],
-    answered: Iterable[str] = (),
-) -> TableSetting:
-    """Return the setting of a table; last period's records are read only if a column needs them."""
+    given: Mapping[str, Role],
+) -> Answers:
+    """Return what is known of a table; last period's records are read only if a column needs them."""
 
     def openings() -> list[Decimal]:
         if (stated := opening_in(titles)) is not None:
@@ -331,9 +314,18 @@ def setting_of(
             return []
         return list(context.closings(village, item, time.period).values())
 
-    spellings = spellings_for(item.schema, context.confirmed(village, item.name), context.renamed)
-    span = (time.period.start, time.period.end) if time.period else time.span
-    rows = {int(cell.lstrip(ascii_letters)) - 1 for cell in answered}
-    mapped = set(map(normalise_label, context.confirmed(None, item.name).columns))
-    checks = item.rules(Sums), item.check(Product)
-    return TableSetting(*checks, spellings, context.directory, village, span, openings, rows, mapped)
+    confirmed = context.confirmed(village, item.name)
+    headings = frozenset(map(normalise_label, confirmed.columns))
+    return Answers(
+        is_record=False,
+        item=item,
+        village=village,
+        directory=context.directory,
+        titles=titles,
+        confirmed=confirmed,
+        just_mapped=set(map(normalise_label, context.confirmed(None, item.name).columns)),
+        spellings=spellings_for(item.schema, confirmed, context.renamed),
+        suggested=suggested_words(item),
+        rows=RowAnswers(given, context.answers(village, item.name), headings),
+        openings=openings,
+    )

@@ -9,7 +9,6 @@ from pathlib import PurePath
 
 from generator._internal.formats.cells.header_names import ColumnMapping
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import FindingFactory
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
@@ -22,6 +21,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
+from generator._internal.tables.cell_findings import FindingFactory
 
 
 @frozen

@@ -16,22 +16,23 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.filling.number_records import renumbered
 from generator._internal.importer.recognise.last_balances import (
     Closings,
-    Series,
     closings_of,
     period_before,
     series_columns,
 )
 from generator._internal.importer.recognise.pair_transfers import with_paired_transfers
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
-from generator._internal.importer.recognise.rows.row_records import Record, opening_words
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
+from generator._internal.tables.answers import Series
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import opening_words
 
 _ZERO = Decimal(0)
 
@@ -147,7 +148,7 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
     names = series_columns(first.item)
     if column is not None and names and not _cells(first, names).isdisjoint(_cells(draft, names)):
         # Income and expense of one account, each in the order of its days.
-        kind, openings = first.item.schema.name_of("category") or "", opening_words(first.item)
+        kind, openings = first.item.schema.name_of("category") or "", opening_words(first.item.schema)
         records.sort(key=lambda r: (r.cells[column.name], r.cells.get(kind) not in openings))
     serial = next((column for column in first.item.schema.fields if is_serial(column)), None)
     if serial is not None:
@@ -242,7 +243,7 @@ def _fill_balances(
     income, expense, balance = columns
     kind = item.schema.name_of("category") or ""
     first = records[0].cells
-    if first.get(kind) in opening_words(item) and not first[balance.name] and before is not None:
+    if first.get(kind) in opening_words(item.schema) and not first[balance.name] and before is not None:
         first[balance.name] = written(before, balance) or ""
     net_amounts = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
     first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)

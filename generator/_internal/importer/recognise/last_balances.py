@@ -17,8 +17,8 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, RegisterKind
 from generator._internal.model.village import Village
+from generator._internal.tables.answers import Series
 
-Series = tuple[str, ...]
 # Returns each account's balance before a period, given village, ledger and period.
 Closings = Callable[[Village, DisclosureItem, Period], Mapping[Series, Decimal]]
 

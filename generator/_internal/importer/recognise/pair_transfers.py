@@ -14,12 +14,12 @@ from itertools import combinations, islice
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import cell_name
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.finding import Finding, Place
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.rows.row_records import Record
 
 _TRANSFER_WORDS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款|现金|银行|信用社|定期")
 # Among more parts or more candidates, some would add up by chance.

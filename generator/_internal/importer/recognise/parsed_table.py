@@ -15,26 +15,23 @@ from generator._internal.checks.calendar.dates import Ageing
 from generator._internal.formats.cells.header_names import digits_asked, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory, SkippedCells
-from generator._internal.importer.prove.claim import Claim
-from generator._internal.importer.recognise.columns.added_columns import AddedColumns
-from generator._internal.importer.recognise.columns.contract_terms import WORDS
-from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
 from generator._internal.importer.recognise.filling.number_records import (
     is_numbered_by_section,
     numbered_records,
 )
-from generator._internal.importer.recognise.footers import Footer
-from generator._internal.importer.recognise.identity.table_identity import (
-    CountyIndex,
-    GivenIdentity,
-    TableTime,
-)
-from generator._internal.importer.recognise.rows.row_records import Record, TableRows
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period, stem_of
 from generator._internal.model.village import Village
+from generator._internal.tables.answers import TableTime
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.tables.columns.added_columns import AddedColumns
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.columns.contract_terms import WORDS
+from generator._internal.tables.heading.footers import Footer
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.sums.claim import Claim
 
 # Returns the rows up to a period, oldest first, given village, item and period.
 EarlierRows = Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]]

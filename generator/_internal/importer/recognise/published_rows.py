@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 
 from generator._internal.diff.text_table import cell_number
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.rows.row_records import Record
 
 Cells = Mapping[str, str]
 # What the desk may have added to a summary.

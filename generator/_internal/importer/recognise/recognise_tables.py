@@ -13,8 +13,6 @@ from generator._internal.formats.cells.grid import Grid, Workbook
 from generator._internal.formats.cells.header_names import Vocabulary, side_in
 from generator._internal.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator._internal.importer.account.hidden_cells import hidden_parts
-from generator._internal.importer.cell_findings import FindingFactory, SkippedCells, SkippedKind
-from generator._internal.importer.recognise.columns.header_rows import find_headings
 from generator._internal.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator._internal.importer.recognise.identity.mixed_tables import mixed_columns
 from generator._internal.importer.recognise.identity.recognise_item import (
@@ -36,13 +34,15 @@ from generator._internal.importer.recognise.identity.table_identity import (
 )
 from generator._internal.importer.recognise.identity.table_period import require_kind
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
-from generator._internal.importer.recognise.layouts.digit_columns import with_joined_digits
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.skipped_sheets import reason_to_pass, row_of_nothing
-from generator._internal.importer.recognise.split_tables import cut_tables, row_texts
 from generator._internal.messages import _
 from generator._internal.model.village import Village
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import FindingFactory, SkippedCells, SkippedKind
+from generator._internal.tables.heading.header_rows import find_headings
+from generator._internal.tables.heading.split_tables import cut_tables, row_texts
+from generator._internal.tables.layouts.digit_columns import with_joined_digits
 from generator._internal.workbooks.open_file import holds_anything
 
 __all__ = ["RecognisedWorkbook", "recognise_tables"]

@@ -17,7 +17,6 @@ from string import ascii_uppercase
 from typing import Any
 
 from generator._internal.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.verdict import TableSums
 from generator._internal.importer.reports.document_report import (
@@ -32,6 +31,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
+from generator._internal.tables.cell_findings import CellFinding
 
 _MAX_ROWS_LISTED = 10
 _FORMS = {"picture": N_("照片")}

@@ -12,10 +12,8 @@ from datetime import date
 from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import StagedTable
-from generator._internal.importer.recognise.footers import Footer
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.later_tables import (
@@ -32,6 +30,8 @@ from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.stored_files import stored_file
 from generator._internal.records.table_reader import TableReader
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.footers import Footer
 
 
 def follow_corrections(

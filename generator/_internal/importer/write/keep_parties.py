@@ -10,7 +10,6 @@ from pathlib import Path
 from generator._internal.checks.books.named_party import persons_named
 from generator._internal.checks.books.wording import plain
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.receipt_changes import moved_finding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
@@ -35,6 +34,7 @@ from generator._internal.records.party_file import (
     read_party_lines,
 )
 from generator._internal.records.table_reader import TableReader
+from generator._internal.tables.cell_findings import CellFinding
 
 _MOST_NAMED = 20
 _LONG_NUMBER = re.compile(r"(?:\d[ *-]*){7,}[Xx]?")

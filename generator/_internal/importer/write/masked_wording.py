@@ -10,7 +10,6 @@ from itertools import groupby
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.cells.quoting import quoted
-from generator._internal.importer.cell_findings import HIDDEN, CellFinding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import path_of
 from generator._internal.messages import _
@@ -18,6 +17,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.named_facts import IsAllowed, masked_cells
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 
 def with_masked_names(draft: ParsedTable, config: CountyConfig, day: date) -> ParsedTable:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from generator._internal.formats.cells.header_names import is_serial
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.finding import Finding, Place
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
 
 _NUMBERS_END = lazy_regex(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
 

@@ -14,7 +14,7 @@ from pathlib import Path
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.importer.recognise.last_balances import Series, series_columns
+from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.stored_rows import stored_rows
@@ -22,6 +22,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.stored_files import stored_files
+from generator._internal.tables.answers import Series
 
 Cells = Mapping[str, str]
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import accumulate, pairwise
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.privacy.detectors.bank_cards import claim_account, claim_card
 from generator._internal.privacy.detectors.check_digits import (
     is_citizen_id,
@@ -27,7 +28,7 @@ from generator._internal.privacy.detectors.masked_values import MaskStyles, mask
 from generator._internal.privacy.detectors.named_facts import Cells, possible_hits
 from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.privacy.detectors.number_labels import FREE_HEADING, NumberLabel, label_of_heading
-from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.detectors.personal_facts import people_hits
 from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.detectors.telephones import claim_landline, claim_mobile

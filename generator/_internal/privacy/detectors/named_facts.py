@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.fact_words import (
     NAMED_KINDS,
@@ -20,7 +21,7 @@ from generator._internal.privacy.detectors.fact_words import (
 )
 from generator._internal.privacy.detectors.find_names import Span, doubtful_among, find_names
 from generator._internal.privacy.detectors.normalise import normalise
-from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.leaks import Match
 from generator._internal.system.lazy_regex import lazy_regex
 

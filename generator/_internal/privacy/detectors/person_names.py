@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
-
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.system.lazy_regex import lazy_regex
@@ -46,24 +44,12 @@ _CELL = lazy_regex(rf"(?:(?:{_COMPOUND}|[{_HAN}])(?:{_GIVEN_NAME})|[{_HAN}]{{2,8
 _NOT_NAMES = lazy_regex(
     "[合小总]计|全村|全体|各[组户]|无|[村居]民|农户|老人|儿童|学生|其他|本村|(?:村)?集体|[村居]委会|户主|姓名"
 )
-_HEADING = lazy_regex(
-    "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
-    "被救助|被帮扶|"
-    "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
-)
 _SURNAME = f"(?:{_COMPOUND}|[{SURNAMES}])"
 _JOB_TITLES = "主任|书记|支书|会计|出纳|文书|组长|站长|所长|师傅|同志|先生|女士"
 _SIGNATURE = lazy_regex(
     rf"(?:.*(?:员|长|{_JOB_TITLES}|干部|代表)[\s:、]*)?(?!{_NAME_LIKE_WORDS})"
     rf"(?:{_SURNAME}(?:{_JOB_TITLES})|{_SURNAME}[{_HAN}]{{1,2}}(?<![员会站所处室部组队村镇乡县市区委局院校店厂]))"
 )
-_NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
-
-
-@lru_cache(maxsize=4096)
-def is_person_heading(heading: str) -> bool:
-    """Return whether a column lists persons who are no officials."""
-    return bool(_HEADING.search(heading)) and not _NUMBER_HEADING.search(heading)
 
 
 def is_person(text: str) -> bool:

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.formats.text_piece import (
     LEFT_TO_A_PERSON,
     TOO_LARGE,
@@ -23,7 +24,7 @@ from generator._internal.formats.text_piece import (
 )
 from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect, detect_row
-from generator._internal.privacy.detectors.person_names import is_person, is_person_heading
+from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.leaks import UNREADABLE, Leak, Match
 from generator._internal.privacy.scan.stored_names import IsNew, never_new
 

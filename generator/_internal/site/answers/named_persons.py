@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.find_names import find_names
 from generator._internal.privacy.detectors.named_facts import plain_text
-from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import Answer
 
 # 付 is a surname too, and 保洁 could be a given name.

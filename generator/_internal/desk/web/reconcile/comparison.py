@@ -14,14 +14,14 @@ from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.desk.web.views.proof_view import SumsView, proof_of
 from generator._internal.desk.web.views.row_choices import row_of
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.importer.cell_findings import SkippedCells
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import TableSums, Witness, money
 from generator._internal.importer.recognise.last_balances import series_columns
-from generator._internal.importer.recognise.rows.make_lines import ledger_sides
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import SkippedCells
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import ledger_sides
 
 # Errors which leave every row read, so that the sums can be shown.
 _OF_ARITHMETIC = frozenset({"sheet-total", "sheet-total-balance", "continuity", "running-balance"})
@@ -124,7 +124,7 @@ def opening_gaps(table: ImportedTable, imported: ImportedUpload) -> Iterator[tup
 
 
 def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[AccountComparison]:
-    draft, sides = table.draft, ledger_sides(table.draft.item)
+    draft, sides = table.draft, ledger_sides(table.draft.item.schema)
     balance = draft.item.schema.name_of("balance")
     errors = {finding.finding.code for finding in table.findings if finding.finding.is_error}
     if sides is None or balance is None or not errors or not errors <= _OF_ARITHMETIC:
@@ -170,7 +170,7 @@ class _Ledger:
     def lines(self) -> list[ComparedLine]:
         """Return opening, income, expense and closing."""
         sums, opening = self._sums, self._opening()
-        sides = ledger_sides(self._table.draft.item)
+        sides = ledger_sides(self._table.draft.item.schema)
         assert sides is not None
         income = self._side("＋", _("收入"), sides[0], sums.income, sums.incomes)
         expense = self._side("－", _("支出"), sides[1], sums.expense, sums.expenses)

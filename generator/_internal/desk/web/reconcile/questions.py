@@ -27,16 +27,16 @@ from generator._internal.desk.web.views.upload_view import (
     is_about_identity,
     unsure_categories,
 )
-from generator._internal.importer.cell_findings import HIDDEN, CellFinding
 from generator._internal.importer.import_results import ImportedTable
-from generator._internal.importer.recognise.answers.saved_answers import wording_of
 from generator._internal.importer.recognise.identity.sheet_wording import UNREAD
-from generator._internal.importer.recognise.rows.make_lines import ledger_sides
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.link_entries import MOST_QUESTIONS, LinkOffer
 from generator._internal.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding
+from generator._internal.tables.rows.row_answers import wording_of
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import ledger_sides
 
 
 class Topic(StrEnum):
@@ -250,7 +250,7 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
 
 def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
     item = table.draft.item
-    income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item) or ("", ""))
+    income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item.schema) or ("", ""))
     column = item.schema.name_of("category") or ""
     categories = tuple(item.suggested.get("income" if income else "expense", ()))
     return AskedEntry(

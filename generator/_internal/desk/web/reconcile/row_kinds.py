@@ -12,10 +12,10 @@ from generator._internal.desk.web.views.sheet_view import RowView, SheetView
 from generator._internal.desk.web.views.upload_view import Tab
 from generator._internal.formats.cells.grid import column_name
 from generator._internal.formats.cells.row_words import ANSWERS, Role
-from generator._internal.importer.cell_findings import SkippedCells, SkippedKind
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import SkippedCells, SkippedKind
 
 
 class Tint(StrEnum):

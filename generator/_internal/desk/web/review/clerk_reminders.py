@@ -11,13 +11,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from generator._internal.desk.submissions.submission_message import BY_RULE, REMINDED
 from generator._internal.desk.web.import_cache import ImportedUpload
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import WORDING, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import Table
 from generator._internal.records.party_file import HEADER as PARTY_HEADER
+from generator._internal.tables.cell_findings import CellFinding
 
 _OMITTED, _AND = "…", "、"
 _LISTED = 30

@@ -23,13 +23,13 @@ from generator._internal.diff.row_updates import status_columns
 from generator._internal.formats.cells.amounts import read_amount, written
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding
 from generator._internal.importer.documents.document_fields import tidy_cell
 from generator._internal.importer.import_row import RowDraft, numbered_column, without_lost_number
 from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
+from generator._internal.tables.cell_findings import CellFinding
 
 # A text that may be this long gets a box of several lines.
 _LONG_TEXT = 80

@@ -17,10 +17,10 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.prove.verdict import TableSums, Witness, money
 from generator._internal.importer.recognise.last_balances import series_columns
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.rows.row_records import Record
 
 _WITNESSES = {
     Witness.TOTALS: N_("表上的合计"),

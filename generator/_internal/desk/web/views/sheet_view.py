@@ -8,12 +8,12 @@ from functools import lru_cache
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
 from generator._internal.formats.cells.title_dates import without_days
-from generator._internal.importer.cell_findings import HIDDEN, CellFinding
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 PAGE_ROWS = 200
 PAGE_COLUMNS = 40

@@ -24,14 +24,14 @@ from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role, answer_word
-from generator._internal.importer.cell_findings import HIDDEN, TO_CORRECT, CellFinding
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.answers.mapping_file import column_choices
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
+from generator._internal.tables.cell_findings import HIDDEN, TO_CORRECT, CellFinding
+from generator._internal.tables.rows.row_records import Record
 
 PAGE_FINDINGS = 40
 UNSURE_CATEGORY = "sheet-category-unsure"

@@ -11,32 +11,19 @@ import json
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import field
-from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import ANSWERS
-from generator._internal.system.lazy_regex import lazy_regex
 
 # The answers of one item by topic and wording.
 Topics = dict[str, dict[str, str]]
-_VARIABLE_TEXT = lazy_regex(
-    r"[0-9]+(?:[-~至到.,、][0-9]+)*(?:年度?|月份?|[日号元人个份户次笔天名]|季度)?"
-    r"|第?[一二三四本上]季度?|(?:十[一二]?|[一二三四五六七八九元本上当])月份?|[上下]半年|[\W_]"
-)
 _MAX_WORDING_LENGTH = 200
-
-
-@lru_cache(maxsize=8192)
-def wording_of(text: str) -> str:
-    """Return a text without what changes monthly: 付护林员10月工资（2人） becomes 付护林员工资."""
-    return _VARIABLE_TEXT.sub("", normalise_label(text).replace("第", ""))
 
 
 @frozen

@@ -19,11 +19,7 @@ from generator._internal.importer.recognise.answers.mapping_file import (
     load_confirmed,
     merged,
 )
-from generator._internal.importer.recognise.answers.saved_answers import (
-    SavedAnswers,
-    answers_path,
-    wording_of,
-)
+from generator._internal.importer.recognise.answers.saved_answers import SavedAnswers, answers_path
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.village import Village
@@ -31,6 +27,7 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.records.find_files import COUNTY, TOWNSHIP
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.rows.row_answers import wording_of
 
 # The topics under which the private answers hold the parts of a mapping that may name a person.
 _HEADINGS, _SPELLINGS = "表头", "写法:"

@@ -11,12 +11,12 @@ from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.grid import BLANK, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import measure_in, unit_of_heading
-from generator._internal.importer.recognise.columns.column_contents import figure_in
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 _MU_PER_UNIT = {
     "亩": Decimal(1),

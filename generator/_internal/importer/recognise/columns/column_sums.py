@@ -7,9 +7,8 @@ from decimal import Decimal
 from itertools import combinations, product
 from math import prod
 
-from generator._internal.importer.recognise.columns.column_contents import ColumnCells, Figures
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.checks.arithmetic.row_arithmetic import Sums
+from generator._internal.checks.arithmetic.totals import Product
 from generator._internal.importer.recognise.columns.heading_hints import (
     ADDED,
     DUE,
@@ -18,6 +17,9 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     counts_things,
 )
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import ColumnCells, Figures
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 _ZERO = Decimal(0)
 _CENT = Decimal("0.01")
@@ -96,3 +98,13 @@ def are_twins(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> bool:
     if only_upper_differs and len(paid_flags) == 1:
         return False
     return len({label.text for label in labels}) == len(labels) and (len(unqualified) < 2 or is_one_area)
+
+
+def sums_of(draft: BlockDraft) -> tuple[Sums, ...]:
+    """Return the sums that the item states of its columns."""
+    return draft.answers.item.rules(Sums) if draft.answers.item else ()
+
+
+def product_of(draft: BlockDraft) -> Product | None:
+    """Return the product that the item states of its columns."""
+    return draft.answers.item.check(Product) if draft.answers.item else None

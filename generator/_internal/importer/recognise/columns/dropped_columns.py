@@ -16,8 +16,6 @@ from generator._internal.formats.cells.header_names import Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import MEASURES, measure_in, money_factor
-from generator._internal.importer.recognise.columns.column_contents import Figures
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.column_sums import (
     are_equal,
     are_twins,
@@ -25,7 +23,6 @@ from generator._internal.importer.recognise.columns.column_sums import (
     is_product,
     sums_to,
 )
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.columns.heading_hints import (
     ADDED,
     DEDUCTED,
@@ -39,14 +36,17 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     is_money_column,
     names_money,
 )
-from generator._internal.importer.recognise.layouts.bank_exports import is_bank_export
 from generator._internal.importer.recognise.layouts.voucher_lists import account_named
 from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled
 from generator._internal.importer.recognise.meanings.remark_meanings import report_remarks
-from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import Figures
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.bank_exports import is_bank_export
 
 _MONTH = lazy_regex(r"(?:([12][0-9]{3})[-./年]?)?(0?[1-9]|1[0-2])(月份?)?")
 # Money that changes none of a register's figures.
@@ -108,7 +108,7 @@ def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:
         if column.role == "account":
             fits = all(map(account_named, texts)) and not _is_one_account(draft, texts)
         elif column.role == "entity":
-            fits = all(text in allowed or (column.name, text) in draft.setting.spellings for text in texts)
+            fits = all(text in allowed or (column.name, text) in draft.answers.spellings for text in texts)
             fits = fits and len(texts) > 1
         else:
             # 是 and 否 answer any question, and a ledger's 科目 is not yet a category.
@@ -186,7 +186,7 @@ def _has_other_categories(draft: BlockDraft, label: HeadingLabel) -> bool:
         return False
     allowed = schema.field_named(kind).constraints.get("enum", ())
     texts = set(draft.cells.texts(label).values())
-    named = {text if text in allowed else draft.setting.spellings.get((kind, text)) for text in texts}
+    named = {text if text in allowed else draft.answers.spellings.get((kind, text)) for text in texts}
     return any(
         word and word != draft.plan.stated.get(kind) and not any(word[:2] in text for text in draft.above)
         for word in named
@@ -231,9 +231,9 @@ def _is_sum_of_group(draft: BlockDraft, label: HeadingLabel, amounts: Figures) -
 
 def _has_other_days(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a list's days of payment lie further apart than one round of payment takes."""
-    if draft.setting.span is None or not _DAY_OF_PAYING.fullmatch(label.lower.strip()):
+    if draft.span is None or not _DAY_OF_PAYING.fullmatch(label.lower.strip()):
         return False
-    first, last = draft.setting.span
+    first, last = draft.span
     texts = set(draft.cells.texts(label).values())
     days = [span[0] for text in texts for span in find_dates(text).spans]
     is_outside = any(not first <= day <= last for day in days)
@@ -255,9 +255,9 @@ def _changes_quantity(draft: BlockDraft, label: HeadingLabel) -> bool:
 
 def _has_other_months(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a column puts some rows into the table's period and others outside it."""
-    if draft.setting.span is None or re.search("出生|起|始|止|享受|纳入|申请|批|购|数$", label.text):
+    if draft.span is None or re.search("出生|起|始|止|享受|纳入|申请|批|购|数$", label.text):
         return False
-    first, last = ((day.year, day.month) for day in draft.setting.span)
+    first, last = ((day.year, day.month) for day in draft.span)
     inside = set()
     for text in set(draft.cells.texts(label).values()):
         match = _MONTH.fullmatch(text)

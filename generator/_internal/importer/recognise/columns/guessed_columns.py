@@ -6,12 +6,17 @@
 from __future__ import annotations
 
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.column_sums import is_in_ratio, is_product
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.column_sums import (
+    is_in_ratio,
+    is_product,
+    product_of,
+    sums_of,
+)
 from generator._internal.importer.recognise.columns.heading_hints import DEDUCTED, is_money_column
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # What may appear beside a field's name without making it another figure.
 _FILLER_WORDS = lazy_regex(
@@ -54,7 +59,7 @@ def take_guesses(draft: BlockDraft) -> None:
 
 def _without_period_word(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return a heading without the word for a list's own quarter: 季度发放金额 is its 发放金额."""
-    is_quarterly = draft.is_of_payments and draft.setting.span_word == "季"
+    is_quarterly = draft.is_of_payments and draft.span_word == "季"
     return label.text.removeprefix("季度") if is_quarterly else label.text
 
 
@@ -79,7 +84,7 @@ def _has_allowed_word(draft: BlockDraft, label: HeadingLabel, column: Field) -> 
     allowed = column.constraints.get("enum")
     if not allowed or (column.role == "category" and draft.vocabulary.sides):
         return True
-    spellings = (text for name, text in draft.setting.spellings if name == column.name)
+    spellings = (text for name, text in draft.answers.spellings if name == column.name)
     words = (*map(normalise_label, allowed), *spellings)
     return any(word in text for text in draft.cells.texts(label).values() for word in words)
 
@@ -113,7 +118,7 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
     names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
     found = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
     found[column.name] = draft.cells.figures(label)
-    for rule in draft.setting.sums:
+    for rule in sums_of(draft):
         signs = rule.signs
         terms = [(sign, found[name]) for name, sign in signs.items() if name in found]
         residuals = (
@@ -121,7 +126,7 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
         )
         if column.name in signs and not any(residuals):
             return True
-    product = draft.setting.product
+    product = product_of(draft)
     if not product or column.name not in (*product.of, product.is_):
         return False
     if all(name in found for name in (*product.of, product.is_)):

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from generator._internal.importer.recognise.columns.column_contents import ColumnCells, Figures
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import ColumnCells, Figures
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 PAID = lazy_regex("实发|实付|实领|实得|实补|实拨|实兑|实际(?:发|付|支付|领|兑|到|拨)|到手|到[账帐]|打卡|净发")
 DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报|核定|计划")

@@ -7,11 +7,7 @@ from dataclasses import replace
 
 from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.header_names import Vocabulary
-from generator._internal.importer.recognise.columns.column_plan import ColumnPlan
-from generator._internal.importer.recognise.filling.ditto_marks import DITTO_MARKS
-from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.recognise.split_tables import SheetTable
-from generator._internal.importer.recognise.table_reading import TableReading
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.messages import _
 from generator._internal.records.party_file import (
     PAYEE,
@@ -21,6 +17,10 @@ from generator._internal.records.party_file import (
     party_headed,
     party_name,
 )
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.ditto_marks import DITTO_MARKS
+from generator._internal.tables.rows.row_records import Record
 
 
 def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: Vocabulary) -> dict[int, int]:
@@ -45,7 +45,7 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
     return {column: party for (_rank, party), column in found}
 
 
-def with_parties(reading: TableReading, columns: dict[int, int]) -> Iterator[Record]:
+def with_parties(reading: ItemReading, columns: dict[int, int]) -> Iterator[Record]:
     """Yield each record with its parties; merged cells and ditto marks repeat the name above."""
     grid = reading.grid
     names: dict[int, list[str]] = {}

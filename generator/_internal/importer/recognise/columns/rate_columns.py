@@ -11,11 +11,12 @@ from decimal import Decimal
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import unit_counted, unit_of_heading
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.columns.column_sums import product_of, sums_of
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 _UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天]"
 _PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
@@ -42,7 +43,7 @@ _REMAINS = lazy_regex("余|尚|未|末|现")
 
 def place_rates(draft: BlockDraft) -> None:
     """Move each rate that is mapped to an amount to the column of rates, or ask about it."""
-    product = draft.setting.product
+    product = product_of(draft)
     for label, column in _money_columns(draft):
         denominators = _unresolved_denominators(draft, label, column)
         if not denominators or _is_rate(column) or _is_answered(draft, label, denominators):
@@ -64,19 +65,19 @@ def place_rates(draft: BlockDraft) -> None:
 def _is_answered(draft: BlockDraft, label: HeadingLabel, denominators: set[str]) -> bool:
     """Return whether the clerk has mapped a rate; an answer for a month may not hold for a quarter."""
     if draft.is_of_payments and denominators & {"月", "季"}:
-        return any(normalise_label(text) in draft.setting.just_mapped for text in (label.text, label.lower))
+        return any(normalise_label(text) in draft.answers.just_mapped for text in (label.text, label.lower))
     return draft.vocabulary.is_confirmed(label.upper, label.lower)
 
 
 def place_monthly_sum(draft: BlockDraft) -> None:
     """Read 月保障金 as the amount of a list for one month that has no other; ask in a longer one."""
     label, schema = draft.in_role("standard"), draft.vocabulary.schema
-    if label is None or not draft.is_of_payments or draft.setting.span is None:
+    if label is None or not draft.is_of_payments or draft.span is None:
         return
     if draft.in_role("amount") or draft.in_role("quantity") or not _MONTHLY_SUM.fullmatch(label.text):
         return
     column = schema.field_named(str(schema.name_of("amount")))
-    if draft.setting.span_word != "月":
+    if draft.span_word != "月":
         _ask_if_rate(draft, label, column, {"月"})
         return
     household_sizes = {
@@ -122,7 +123,7 @@ def _check_cumulative_rent(draft: BlockDraft) -> None:
     rents = next(
         (draft.cells.figures(label) for label, column in money if column.name.startswith("年租")), {}
     )
-    for rule in draft.setting.sums if rents else ():
+    for rule in sums_of(draft) if rents else ():
         due = [(label, column) for label, column in money if column.name in rule.of]
         parts = due or [pair for pair in money if pair[1].name in (rule.is_, *rule.less)]
         is_stated = any(
@@ -202,8 +203,8 @@ def _is_single_unit(draft: BlockDraft, unit: str, column: Field) -> bool:
         counts = [label for label in counts if unit in label.text]
         if column.name.startswith(("年", "本年")):
             return unit == "年"
-        if not counts and draft.setting.span is not None:
-            return unit == draft.setting.span_word
+        if not counts and draft.span is not None:
+            return unit == draft.span_word
     elif unit == "人":
         counts += [label for label in draft.labels if "人口" in label.text]
     if not counts:
@@ -238,7 +239,7 @@ def _ask_if_rate(draft: BlockDraft, label: HeadingLabel, column: Field, denomina
 
 def _check_product_units(draft: BlockDraft) -> None:
     """Ask before an amount is computed from a rate and a quantity that are in different units."""
-    product, standard = draft.setting.product, draft.in_role("standard")
+    product, standard = product_of(draft), draft.in_role("standard")
     unit = _unit_of_quantity(draft)
     if not product or standard is None or not unit or draft.labels_of(product.is_):
         return
@@ -302,7 +303,7 @@ def _runs_for_years(term: str) -> bool:
 def _check_remainder(draft: BlockDraft) -> None:
     """Ask whether a mere 金额 beside what was repaid is the sum before or after that."""
     schema, closing, opening = draft.vocabulary.schema, draft.in_role("closing"), draft.in_role("opening")
-    for rule in draft.setting.sums:
+    for rule in sums_of(draft):
         less = [label for name in rule.less for label in draft.labels_of(name)]
         if rule.is_ != schema.name_of("closing") or not less:
             continue

@@ -11,15 +11,13 @@ from collections.abc import Sequence
 from generator._internal.formats.cells.grid import column_name, text_cell
 from generator._internal.formats.cells.header_names import side_in
 from generator._internal.formats.cells.normalise_label import without_brackets
-from generator._internal.importer.recognise.columns.column_contents import take_turns
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
 from generator._internal.importer.recognise.columns.column_sums import (
     are_twins,
     is_in_ratio,
     is_product,
+    product_of,
     sums_to,
 )
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.importer.recognise.columns.heading_hints import (
     ADDED,
     DEDUCTED,
@@ -35,6 +33,9 @@ from generator._internal.importer.recognise.columns.heading_hints import (
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import take_turns
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # A bank's own summary says how the money went, and the remark beside it what for.
 _WAY_OF_PAYING = lazy_regex(
@@ -222,7 +223,7 @@ def _by_product(
     draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
 ) -> HeadingLabel | None:
     """Return the column with which the item's product holds, or which has one rate in all rows."""
-    product = draft.setting.product
+    product = product_of(draft)
     if not product or column.name not in (*product.of, product.is_) or not matches:
         return None
     cells = draft.cells
@@ -320,7 +321,7 @@ def _is_uncontradicted(
     allowed = column.constraints["enum"]
 
     def meant(text: str) -> tuple[int, str]:
-        word = text if text in allowed else draft.setting.spellings.get((column.name, text), "")
+        word = text if text in allowed else draft.answers.spellings.get((column.name, text), "")
         return (2 if word and word in text else 1 if word else 0), word
 
     texts = draft.cells.texts(label)

@@ -155,13 +155,6 @@ def category_of_the_rest(keywords: Keywords) -> str:
     return next((kind for kind, words in keywords.items() if not words and not accuses(kind)), "")
 
 
-def side_of_account(account: str) -> str:
-    """Return "income" for an account of income such as 补助收入, "expense" for one of costs, else ""."""
-    name = next(filter(None, _SEPARATORS.split(account.replace("其它", "其他"))), "")
-    is_flow = name.endswith(("收入", "支出", "费用"))
-    return next((side for side, accounts in _ACCOUNTS.items() if is_flow and name in accounts), "")
-
-
 def span_of(account: str, side: str, keywords: Keywords, spelt: Mapping[str, str]) -> CategorySpan | None:
     """Return the categories that a counter account such as 5201 管理费用—办公费 allows; None if unknown.
 

@@ -13,9 +13,7 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading
-from generator._internal.importer.cell_findings import CellFinding, FindingFactory
-from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers, wording_of
-from generator._internal.importer.recognise.columns.header_rows import TableBlock
+from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
 from generator._internal.importer.recognise.filling.category_words import (
     CategorySpan,
     Keywords,
@@ -28,13 +26,17 @@ from generator._internal.importer.recognise.filling.category_words import (
     without_names,
 )
 from generator._internal.importer.recognise.published_rows import agreed, rows_like
-from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
-from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.nature import Nature
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.rows.row_answers import wording_of
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.schema_roles import opening_words
 
 _ACCOUNT_HEADING = lazy_regex("(?:对方|对应|总账|明细|会计|[一二三]级)*科目(?:名称|全称)?")
 _STAFF_COSTS = lazy_regex("(?:工资|薪酬|报酬)[及和与、]?福利")
@@ -174,7 +176,7 @@ class _CategoryChooser:
         """Learn the category of a record if the clerk typed it on the upload page."""
         word = record.cells[self._category]
         is_typed = self._grid is not None and (record.row, self.place(record)) in self._grid.typed
-        if side and is_typed and word not in opening_words(self._item):
+        if side and is_typed and word not in opening_words(self._item.schema):
             self._learn(record, side, word)
 
     def choose(self, record: Record, side: str) -> tuple[str, bool]:

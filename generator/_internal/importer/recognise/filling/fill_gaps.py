@@ -16,24 +16,26 @@ from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.title_dates import longest_names
-from generator._internal.importer.cell_findings import FindingFactory
-from generator._internal.importer.recognise.columns.header_rows import TableBlock
-from generator._internal.importer.recognise.columns.map_columns import ColumnPlan
 from generator._internal.importer.recognise.filling.compute_amounts import compute_amounts
 from generator._internal.importer.recognise.filling.fill_categories import CategorySources, fill_categories
-from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP, group_in_titles
-from generator._internal.importer.recognise.filling.ledger_order import put_in_order
-from generator._internal.importer.recognise.last_balances import Series, series_columns
+from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.meanings.debt_sides import (
     kind_by_side,
     leaves_side_open,
     side_of_debt,
 )
-from generator._internal.importer.recognise.rows.row_records import Record, TableRows, opening_words
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.answers import Series
+from generator._internal.tables.cell_findings import FindingFactory
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.layouts.group_names import OF_A_GROUP, group_in_titles
+from generator._internal.tables.layouts.ledger_order import put_in_order
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.schema_roles import opening_words
 
 Spellings = Mapping[tuple[str, str], str]
 _TITLES = "标题:"
@@ -88,7 +90,7 @@ def fill_gaps(
     positions = {column.name: index for index, column in reversed(plan.added.items())}
     records, gaps = reading.records, _Gaps(reading, missing, item, around, spellings, reporter)
     if item.has_check(RunningBalance):
-        put_in_order(reading, plan, item, reporter)
+        put_in_order(reading, plan, item.schema, reporter)
     account = missing.get(item.schema.name_of("account") or "") if item.has_check(RunningBalance) else None
     is_assumed = account is not None and not any(record.cells[account.name] for record in records)
     if not gaps.opening_matches_one_account():
@@ -266,7 +268,7 @@ class _Gaps:
 
 def _count_openings(records: Sequence[Record], item: DisclosureItem) -> int:
     kind = item.schema.name_of("category")
-    return sum(bool(kind) and record.cells[kind or ""] in opening_words(item) for record in records)
+    return sum(bool(kind) and record.cells[kind or ""] in opening_words(item.schema) for record in records)
 
 
 def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal | None:
@@ -276,7 +278,7 @@ def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal 
     income, expense = schema.name_of("income"), schema.name_of("expense")
     if balance is None or income is None or expense is None:
         return None
-    openings = [r for r in records if kind and r.cells[kind] in opening_words(item)]
+    openings = [r for r in records if kind and r.cells[kind] in opening_words(item.schema)]
     first = openings[0] if openings else records[0]
     if openings and not first.cells[balance]:
         return _amount(first, income) or None

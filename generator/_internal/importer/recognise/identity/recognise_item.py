@@ -8,13 +8,13 @@ from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import longest_names
-from generator._internal.importer.recognise.columns.header_rows import Heading, best_heading
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     UnidentifiedTableError,
     item_of,
 )
 from generator._internal.model.village import Village
+from generator._internal.tables.heading.header_rows import Heading, best_heading
 
 # Rows among which the heading of a form is looked for.
 TITLE_ROWS = 12

@@ -16,8 +16,6 @@ from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.formats.cells.title_dates import as_quoted, longest_names, written_time
-from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.filling.group_names import OF_A_GROUP
 from generator._internal.importer.recognise.identity.other_books import VOID, other_body
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
@@ -30,10 +28,12 @@ from generator._internal.importer.recognise.identity.table_identity import (
 )
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
-from generator._internal.importer.recognise.split_tables import SheetTable
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.group_names import OF_A_GROUP
 
 _SIGNER = lazy_regex(
     r"([\u4e00-\u9fff]{2,9}?(?:村|社区))(?:[村居]?民?委员?会|(?:股份)?经济合作社)?(?:\(.*\))?"

@@ -8,11 +8,11 @@ from string import digits
 
 from generator._internal.formats.cells.grid import column_name
 from generator._internal.importer.account.cell_dispositions import CellSpan, Disposition
-from generator._internal.importer.cell_findings import SkippedKind
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import N_, _
+from generator._internal.tables.cell_findings import SkippedKind
 
 UNKNOWN_SCHEME = "sheet-scheme-unknown"
 _IN_TITLE = N_("名单的名字，写在网页的标题上")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -23,6 +22,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Township, Village, distinct_names
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.answers import TableTime
 
 _EXPORTED = lazy_regex(
     r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|-?[qh][1-4])?)"
@@ -233,19 +233,6 @@ def villages_in(county_index: CountyIndex, text: str) -> list[Village]:
     townships = {office.township for office in named if office.kind == "township"}
     in_township = [village for village in villages if village.township in townships]
     return in_township or villages
-
-
-@frozen
-class TableTime:
-    """The time of a table: one ``period``, or a wider ``span`` whose rows are split by their dates.
-
-    ``other`` is the period that the titles name where the item has periods of another kind.
-    """
-
-    period: Period | None
-    span: tuple[date, date] | None
-    year: int | None
-    other: Period | None = None
 
 
 def time_of(

@@ -6,17 +6,14 @@ from collections.abc import Sequence
 from datetime import date
 
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.recognise.identity.table_identity import (
-    TableTime,
-    UnidentifiedTableError,
-    years_in,
-)
+from generator._internal.importer.recognise.identity.table_identity import UnidentifiedTableError, years_in
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import date_field
-from generator._internal.importer.recognise.rows.row_records import Record
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
+from generator._internal.tables.answers import TableTime
+from generator._internal.tables.rows.row_records import Record
 
 
 def first_period(records: Sequence[Record], item: DisclosureItem) -> Period | None:

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.grid import Cell, column_name, text_cell
-from generator._internal.importer.recognise.columns.column_contents import figure_in
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # Such columns differ in whose money they hold, or in its unit: joined, they would lose that.
 _OWNER_OR_UNIT = lazy_regex("现金|银行|存款|信用社|村委|集体|合作社|[千万]元")

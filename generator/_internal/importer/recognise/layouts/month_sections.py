@@ -14,13 +14,13 @@ from dataclasses import dataclass
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
-from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.filling.ledger_order import days_turning_back
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.importer.recognise.last_balances import series_columns
-from generator._internal.importer.recognise.rows.row_records import Divider, Record
-from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.layouts.ledger_order import days_turning_back
+from generator._internal.tables.rows.row_records import Divider, Record
 
 _THIS_MONTH = lazy_regex("[本当]月|^月[计结]")
 _SEVERAL_MONTHS = lazy_regex("[0-9一二三四五六七八九十]月?[-—~至到、]")
@@ -42,7 +42,7 @@ class _DatedEntry:
 _Misplaced = tuple[_DatedEntry, int]
 
 
-def ask_about_months(reading: TableReading) -> list[CellFinding]:
+def ask_about_months(reading: ItemReading) -> list[CellFinding]:
     """Return a question for each transaction whose date is in another month than the sheet lists it in."""
     item = reading.item
     if reading.period is not None or not item.has_check(RunningBalance):
@@ -84,7 +84,7 @@ def _month_in(text: str) -> int | None:
     return months.pop() if len(months) == 1 else None
 
 
-def _against_columns(reading: TableReading, entries: Sequence[_DatedEntry]) -> Iterator[_Misplaced]:
+def _against_columns(reading: ItemReading, entries: Sequence[_DatedEntry]) -> Iterator[_Misplaced]:
     """Yield the entries whose own row names another month: 会计期间, or 月 without 日."""
     for entry in entries:
         split = reading.plan.blocks[entry.record.block].split_date

@@ -8,18 +8,18 @@ from dataclasses import replace
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import without_sum_words
-from generator._internal.importer.cell_findings import CellFinding, answer_address
-from generator._internal.importer.recognise.filling.group_names import is_place_name
-from generator._internal.importer.recognise.layouts.section_labels import SIDES, VILLAGE, named_by
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
-from generator._internal.importer.recognise.meanings.open_meanings import says_unpaid
-from generator._internal.importer.recognise.rows.row_records import Subtotal
-from generator._internal.importer.recognise.split_tables import whole_row_text
-from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.messages import _
+from generator._internal.tables.cell_findings import CellFinding, answer_address
+from generator._internal.tables.heading.split_tables import whole_row_text
+from generator._internal.tables.layouts.group_names import is_place_name
+from generator._internal.tables.layouts.section_labels import SIDES, VILLAGE, named_by
+from generator._internal.tables.rows.open_meanings import says_unpaid
+from generator._internal.tables.rows.row_records import Subtotal
 
 
-def name_rows_by_totals(reading: TableReading) -> None:
+def name_rows_by_totals(reading: ItemReading) -> None:
     """Copy the value in each subtotal's label to its rows; ask the clerk if a heading contradicts it."""
     _SubtotalLabels(reading).apply()
 
@@ -27,8 +27,8 @@ def name_rows_by_totals(reading: TableReading) -> None:
 class _SubtotalLabels:
     """The records of a table, and the values that they had before any total named them."""
 
-    def __init__(self, reading: TableReading) -> None:
-        self._reading, self._item, self._setting = reading, reading.item, reading.setting
+    def __init__(self, reading: ItemReading) -> None:
+        self._reading, self._item, self._answers = reading, reading.item, reading.answers
         self._records = reading.records
         self._index_by_position = {
             (record.row, record.block): index for index, record in enumerate(self._records)
@@ -68,7 +68,7 @@ class _SubtotalLabels:
     def _field_and_value(self, words: str) -> tuple[str | None, str]:
         schema, is_ledger = self._item.schema, self._item.has_check(RunningBalance)
         for text in (words, without_sum_words(words)):
-            name, value = named_by(text, schema, self._setting, is_ledger=is_ledger)
+            name, value = named_by(text, schema, self._answers, is_ledger=is_ledger)
             # In a register, another village may be the other party.
             if name is not None and (name != VILLAGE or schema.name_of("person")):
                 return name, value
@@ -88,7 +88,7 @@ class _SubtotalLabels:
     def _original_values(self, name: str) -> list[str]:
         """Return each record's value by the titles, headings and rows above it."""
         if name not in self._originals:
-            village_name = self._setting.village.name if self._setting.village else ""
+            village_name = self._answers.village.name if self._answers.village else ""
             villages = self._reading.plan.villages
             self._originals[name] = [
                 villages.get(record.row, village_name) if name == VILLAGE else record.cells[name]
@@ -124,7 +124,7 @@ class _SubtotalLabels:
                 record.cells[name] = value
 
     def _agree(self, name: str, first: str, other: str) -> bool:
-        if name == VILLAGE and first and (directory := self._setting.directory):
+        if name == VILLAGE and first and (directory := self._answers.directory):
             return first == other or bool([v for v in directory.villages_called(other) if v.name == first])
         if {first, other} & set(SIDES.values()):
             return side_of_debt(first) == side_of_debt(other)
@@ -149,7 +149,7 @@ class _SubtotalLabels:
         """Yield a finding where words that are not understood set some rows apart from the others."""
         rest, grid = without_sum_words(words), self._reading.grid
         first = self._records[indexes[0]].row
-        if says_unpaid(self._item, words):
+        if says_unpaid(self._item.schema, words):
             self._ask(total, _("说的像是没有实际收付的钱"))
         elif len(indexes) < len(self._records) and total.row not in self._reading.answered:
             texts = (normalise_label(whole_row_text(grid, row)) for row in (first - 1, first))

@@ -11,19 +11,19 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 
 from generator._internal.formats.cells.grid import text_cell
-from generator._internal.importer.cell_findings import SkippedCells
-from generator._internal.importer.recognise.columns.column_contents import figure_in
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import BY_SIGN, HeadingLabel
-from generator._internal.importer.recognise.layouts.single_amount import (
+from generator._internal.messages import _
+from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import SkippedCells
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import BY_SIGN, HeadingLabel
+from generator._internal.tables.layouts.single_amount import (
     CREDIT,
     DEBIT,
     amount_column,
     marks_in,
 )
-from generator._internal.importer.recognise.rows.row_kinds import shown_total, total_word
-from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
+from generator._internal.tables.rows.row_kinds import shown_total, total_word
 
 _ZERO = Decimal(0)
 # The accounts of money, by name or by their codes in the charts for collectives and for enterprises.

@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.layouts.section_labels import SIDES
-from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.recognise.table_reading import TableReading
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.messages import _
 from generator._internal.model.item import Field
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.layouts.section_labels import SIDES
+from generator._internal.tables.rows.row_records import Record
 
 _LOAN, _OTHER_CLAIM, _OTHER_PARTY = "借款", "其他债权", "对方"
 _KIND, _TENANT = "种类", "承包方"
@@ -35,10 +35,10 @@ _DIRECTIONS = {
 }
 
 
-def settle_debt_sides(reading: TableReading) -> Iterator[CellFinding]:
+def settle_debt_sides(reading: ItemReading) -> Iterator[CellFinding]:
     """Make a loan in the section of claims a claim; ask about any other kind that the sheet contradicts."""
     schema = reading.item.schema
-    village = reading.setting.village.name if reading.setting.village else ""
+    village = reading.answers.village.name if reading.answers.village else ""
     kind = schema.name_of("category")
     if kind is None or _OTHER_CLAIM not in schema.field_named(kind).constraints.get("enum", ()):
         return
@@ -65,10 +65,10 @@ def settle_debt_sides(reading: TableReading) -> Iterator[CellFinding]:
             yield reading.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
 
 
-def ask_about_tenants(reading: TableReading) -> Iterator[CellFinding]:
+def ask_about_tenants(reading: ItemReading) -> Iterator[CellFinding]:
     """Ask about each contract in which the village itself rents: its rent would be published as income."""
-    village = reading.setting.village.name if reading.setting.village else ""
-    for record in reading.records if village and not reading.is_export else ():
+    village = reading.answers.village.name if reading.answers.village else ""
+    for record in reading.records if village and not reading.options.keeps_plain else ():
         tenant = record.cells.get(_TENANT, "").removeprefix(village).removeprefix("本村")
         is_itself = record.cells.get(_TENANT) and _VILLAGE_BODY.fullmatch(tenant)
         if is_itself and record.row not in reading.answered:
@@ -98,7 +98,7 @@ def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:
 
 
 def _sides_from_village_name(
-    reading: TableReading, record: Record, village: str
+    reading: ItemReading, record: Record, village: str
 ) -> Iterator[tuple[str, bool]]:
     """Yield each heading under which the village itself stands, and whether that makes it the creditor."""
     for heading, is_claim in ((_CREDITOR, True), (_OWING, False)):
@@ -107,7 +107,7 @@ def _sides_from_village_name(
                 yield _("这一行的「{word}」").format(word=label.text), is_claim
 
 
-def _side_evidence(reading: TableReading, record: Record, section: str) -> Iterator[tuple[str, bool]]:
+def _side_evidence(reading: ItemReading, record: Record, section: str) -> Iterator[tuple[str, bool]]:
     """Yield each part of the sheet that says who owes, and whether it makes the row a claim."""
     for text in reading.texts(record, _DIRECTION_HEADING).values():
         if text in _DIRECTIONS:

@@ -6,14 +6,14 @@ import re
 from collections.abc import Iterator, Mapping
 
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.cell_findings import CellFinding
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
-from generator._internal.importer.recognise.rows.row_records import Record
-from generator._internal.importer.recognise.table_reading import TableReading
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.rows.row_records import Record
 
 _COUNT = "[0-9一二两三四五六七八九十百]+"
 _MANY = lazy_regex(
@@ -41,11 +41,11 @@ _MASKED = lazy_regex("[*×]|某$")
 _PERSONAL_SCHEMES = ("elderly",)
 
 
-def ask_about_households(reading: TableReading) -> list[CellFinding]:
+def ask_about_households(reading: ItemReading) -> list[CellFinding]:
     """Return questions about rows that are family members, groups, several households or duplicates."""
     schema, scheme = reading.item.schema, reading.slug
     person = schema.name_of("person")
-    if reading.is_export or person is None or schema.name_of("amount") is None:
+    if reading.options.keeps_plain or person is None or schema.name_of("amount") is None:
         return []
     measure = schema.name_of("measure") or ""
     members = [r for r in reading.records if r.cells.get(measure) != "人" and _is_member(reading, r)]
@@ -85,7 +85,7 @@ def _position(record: Record) -> tuple[int, int]:
     return record.row, record.block
 
 
-def _has_number(reading: TableReading, record: Record) -> bool:
+def _has_number(reading: ItemReading, record: Record) -> bool:
     cells = reading.grid.rows[record.row]
     return any(not cells[index].is_blank for index in reading.plan.blocks[record.block].serials)
 
@@ -99,7 +99,7 @@ def _is_no_person(name: str, *, lacks_number: bool) -> bool:
     return sum(signs) > 1 or _MONEY_WORD.search(words) is not None
 
 
-def _is_several_households(reading: TableReading, record: Record, person: str) -> bool:
+def _is_several_households(reading: ItemReading, record: Record, person: str) -> bool:
     """Return whether a row stands for several households, by its name, a count or a remark."""
     # The record has lost the space between two names.
     column = reading.plan.blocks[record.block].column_of(person)
@@ -114,13 +114,13 @@ def _is_several_households(reading: TableReading, record: Record, person: str) -
     )
 
 
-def _is_member(reading: TableReading, record: Record) -> bool:
+def _is_member(reading: ItemReading, record: Record) -> bool:
     texts = reading.texts(record, _KINSHIP_HEADING)
     return any(_KIN.search(text) for label, text in texts.items() if not _PROXY_HEADING.search(label.text))
 
 
 def _rows_with_repeated_name(
-    reading: TableReading, schema: TableSchema, person: str
+    reading: ItemReading, schema: TableSchema, person: str
 ) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the name of an earlier one, unless the sheet tells the two apart."""
     distinguishing = [name for role in ("group", "category") if (name := schema.name_of(role))]
@@ -142,7 +142,7 @@ def _rows_with_repeated_name(
 
 
 def _rows_with_repeated_number(
-    reading: TableReading, schema: TableSchema
+    reading: ItemReading, schema: TableSchema
 ) -> Iterator[tuple[tuple[int, int], str]]:
     """Yield each row that repeats the number of a household in its group."""
     group, measure = (schema.name_of(role) or "" for role in ("group", "measure"))

@@ -13,12 +13,12 @@ from decimal import Decimal
 
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.quoting import quoted_heading, typed
-from generator._internal.importer.cell_findings import answer_address
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
-from generator._internal.importer.recognise.meanings.red_figures import says_reversal
 from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import answer_address
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.layouts.red_figures import says_reversal
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _GRANTING = "(?:批准?|准予|同意|通过|符合|合格|属实|认定|享受|纳入|救助|受理)"
@@ -121,7 +121,7 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     # The heading of a status column is not a person's name, so it may be quoted.
     heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
     for row in rows:
-        if row in draft.setting.answered:
+        if row in draft.answers.answered:
             continue
         message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
         message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
@@ -164,7 +164,7 @@ def report_summary_states(draft: BlockDraft) -> None:
         match = (
             _VOID.search(text) or _NO_CASH.match(text) or (_UNBOOKED.search(text) if is_about_row else None)
         )
-        if match is None or row in draft.plan.passed or row in draft.setting.answered:
+        if match is None or row in draft.plan.passed or row in draft.answers.answered:
             continue
         figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
         if any(figures) and not (min(figures) < 0 and says_reversal(text)):
@@ -179,7 +179,7 @@ def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str
     beside 150.
     """
     amount = draft.in_role("amount") if draft.is_of_payments else None
-    figures, span = draft.cells.figures(amount) if amount else {}, draft.setting.span
+    figures, span = draft.cells.figures(amount) if amount else {}, draft.span
     spans_months = span is not None and span[0].month != span[1].month
     found = {}
     for row in texts.keys() & figures.keys():

@@ -11,12 +11,12 @@ from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.importer.cell_findings import CellFinding, answer_address
-from generator._internal.importer.recognise.columns.column_plan import BlockDraft
-from generator._internal.importer.recognise.columns.header_rows import HeadingLabel
+from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.importer.recognise.meanings.payment_states import DISPOSED, is_done
-from generator._internal.importer.recognise.table_reading import TableReading
 from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding, answer_address
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
 
 REMARKS = ("备注", "说明")
 # 租金已付清 and 部分已出售 leave the row in the register.
@@ -64,7 +64,7 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
     error_lines = {found.finding.place.line for found in draft.plan.findings if found.finding.is_error}
     for row, text in draft.cells.texts(label).items():
-        if row in draft.setting.answered or not any(
+        if row in draft.answers.answered or not any(
             draft.cells.figures(heading).get(row) for heading in amount_labels
         ):
             continue
@@ -118,11 +118,16 @@ def _ask(draft: BlockDraft, code: str, row: int, label: HeadingLabel, state: str
     draft.report(code, row, label.column, state=state, cell=cell)
 
 
-def note_unread_remarks(reading: TableReading) -> Iterator[CellFinding]:
+def note_unread_remarks(reading: ItemReading) -> Iterator[CellFinding]:
     """Yield one reminder for the new remarks of a list or register, if its rows have figures."""
     name = next((column.name for column in reading.item.schema.fields if column.name in REMARKS), None)
     is_counted = any(column.unit in ("元", "亩") for column in reading.item.schema.fields)
-    if reading.is_export or name is None or not is_counted or reading.item.has_check(RunningBalance):
+    if (
+        reading.options.keeps_plain
+        or name is None
+        or not is_counted
+        or reading.item.has_check(RunningBalance)
+    ):
         return
     known = {"", *(row.get(name, "") for row in reading.earlier)}
     remarked = [record for record in reading.records if record.row not in reading.answered]

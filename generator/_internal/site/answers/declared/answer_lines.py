@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import (
     COUNT,
@@ -12,7 +13,6 @@ from generator._internal.model.answer_rule import (
 )
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import ZERO
-from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.answer import AnswerLine
 from generator._internal.site.answers.declared.rule_figures import RuleFigures
 from generator._internal.site.answers.figures import Rows

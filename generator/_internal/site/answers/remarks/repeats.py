@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
 from generator._internal.model.answer_rule import RowChoice
 from generator._internal.model.resource import Resource
-from generator._internal.privacy.detectors.person_names import is_person_heading
 from generator._internal.site.answers.figures import Rows
 
 GROUP_ENTITY = "组级集体"

@@ -1,0 +1,84 @@
+"""Released steps of the importer that took an item, where the reader of tables takes its schema."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from generator._internal.formats.cells.cell_parser import ParseOptions
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.header_names import ColumnMapping, Vocabulary
+from generator._internal.importer.recognise.columns.column_adviser import ColumnAdviser
+from generator._internal.model.item import DisclosureItem
+from generator._internal.tables import schema_roles
+from generator._internal.tables.answers import Answers
+from generator._internal.tables.cell_findings import FindingFactory
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.columns.map_columns import plan_columns
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts import ledger_order
+from generator._internal.tables.rows import row_records, sheet_reader
+
+_NO_ANSWERS = Answers(is_record=False)
+
+
+class ReadContext(row_records.ReadContext):
+    item: DisclosureItem
+
+    def __init__(
+        self,
+        grid: Grid,
+        item: DisclosureItem,
+        options: Any,
+        constants: Any,
+        added: Any,
+        reporter: Any,
+        filled: Any,
+        reading: Any,
+        carried: Any = None,
+        captions: Any = None,
+    ) -> None:
+        shared = options, constants, added, reporter, filled, reading, carried or {}, captions or []
+        row_records.ReadContext.__init__(self, grid, getattr(item, "schema", item), *shared)
+        object.__setattr__(self, "item", item)
+
+
+def plan_table(
+    grid: Grid,
+    table: SheetTable,
+    vocabulary: Vocabulary,
+    confirmed: ColumnMapping,
+    reporter: FindingFactory,
+    around: Sequence[str] = (),
+) -> ColumnPlan:
+    """Return how to read ``table`` into the schema of ``vocabulary``."""
+    answers = replace(_NO_ANSWERS, confirmed=confirmed, names=around)
+    return plan_columns(grid, table, vocabulary, None, answers, reporter, ColumnAdviser())
+
+
+def read_sheet_table(
+    grid: Grid,
+    table: SheetTable,
+    plan: ColumnPlan,
+    item: DisclosureItem,
+    options: ParseOptions,
+    constants: Mapping[str, str],
+    reporter: FindingFactory,
+) -> row_records.TableRows:
+    """Return the records of ``table`` under the columns of ``item``."""
+    return sheet_reader.read_rows_of(
+        grid, table, plan, item.schema, options, constants, reporter, _NO_ANSWERS
+    )
+
+
+def put_in_order(
+    reading: row_records.TableRows, plan: ColumnPlan, item: DisclosureItem, reporter: FindingFactory
+) -> None:
+    """Fill in missing dates, reverse a newest-first ledger, and move a single opening to the top."""
+    ledger_order.put_in_order(reading, plan, item.schema, reporter)
+
+
+def opening_words(item: DisclosureItem) -> frozenset[str]:
+    """Return the categories of a balance that is brought forward."""
+    return schema_roles.opening_words(item.schema)

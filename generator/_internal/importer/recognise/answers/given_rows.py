@@ -1,0 +1,35 @@
+"""Places the answers that a clerk gives about rows in the sheets of her workbook."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from generator._internal.formats.cells.grid import Workbook, parse_cell_name
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.model.finding import Finding, Place
+from generator._internal.tables.cell_findings import CellFinding
+
+
+def answers_for(
+    workbook: Workbook, answers: Mapping[tuple[str, str, str], Role]
+) -> tuple[dict[tuple[str, str], dict[str, Role]], list[CellFinding]]:
+    """Return the answers about ``workbook`` by file and sheet, and a finding for each that names no cell.
+
+    An answer may leave out the sheet where only one holds anything.
+    """
+    filled = {
+        grid.name: grid for grid in workbook.grids if any(not c.is_blank for row in grid.rows for c in row)
+    }
+    found: dict[tuple[str, str], dict[str, Role]] = {}
+    findings = []
+    for (file, sheet, cell), role in answers.items():
+        if file != workbook.file:
+            continue
+        grid = filled.get(sheet or (next(iter(filled)) if len(filled) == 1 else ""))
+        position = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+        if grid is None or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
+            name = f"{sheet}:{cell}".lstrip(":")
+            findings.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
+        else:
+            found.setdefault((file, grid.name), {})[cell] = role
+    return found, findings

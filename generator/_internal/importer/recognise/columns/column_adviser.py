@@ -1,0 +1,72 @@
+"""The importer's proposals for the columns that their headings leave open; the clerk sees each of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+
+from generator._internal.formats.cells.header_names import is_serial
+from generator._internal.importer.recognise.columns.area_units import read_areas
+from generator._internal.importer.recognise.columns.dropped_columns import check_dropped_columns
+from generator._internal.importer.recognise.columns.guessed_columns import take_guesses
+from generator._internal.importer.recognise.columns.other_columns import compare_sums_in_words, village_column
+from generator._internal.importer.recognise.columns.rate_columns import (
+    doubt_amounts,
+    place_monthly_sum,
+    place_rates,
+)
+from generator._internal.importer.recognise.columns.rival_columns import settle_rivals
+from generator._internal.importer.recognise.layouts.category_columns import join_category_columns
+from generator._internal.importer.recognise.layouts.voucher_lists import reduce_vouchers
+from generator._internal.importer.recognise.meanings.payment_states import (
+    report_states,
+    report_summary_states,
+)
+from generator._internal.importer.recognise.meanings.remark_meanings import REMARKS, report_remarks
+from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
+
+
+@dataclass(slots=True)
+class ColumnAdviser:
+    """Settles columns by their cells and by the item's arithmetic; ``finish_plan`` gives the constants."""
+
+    finish_plan: Callable[[ColumnPlan], Mapping[str, str]] = lambda _plan: {}
+
+    def sides(self, draft: BlockDraft) -> int | None:
+        """Reduce a list of vouchers to its cash and bank lines."""
+        return reduce_vouchers(draft)
+
+    def choose(self, draft: BlockDraft) -> Collection[int]:
+        """Choose among rivals, take guesses, and convert areas."""
+        place_rates(draft)
+        join_category_columns(draft)
+        settle_rivals(draft)
+        take_guesses(draft)
+        place_rates(draft)  # a guess may be a rate too
+        place_monthly_sum(draft)
+        doubt_amounts(draft)
+        return read_areas(draft)
+
+    def finish(self, draft: BlockDraft, villages: int | None) -> int | None:
+        """Ask about the columns and remarks that may change what a row's figures mean."""
+        villages = village_column(draft) if villages is None else villages
+        check_dropped_columns(draft)
+        vocabulary, by_index = draft.vocabulary, {label.column: label for label in draft.labels}
+        for column in draft.columns:
+            label = by_index[column.index]
+            is_remark = column.field.type == "string" and not (column.field.role or is_serial(column.field))
+            if is_remark and not vocabulary.is_confirmed(label.upper, label.lower):
+                report_states(draft, label)
+            if column.field.name in REMARKS:
+                report_remarks(draft, label)
+        # The clerk may have excluded the column for an earlier sheet, so check these rows' statuses anyway.
+        for label in draft.labels:
+            if vocabulary.is_left_out(label.upper, label.lower):
+                report_states(draft, label, "sheet-state-passed")
+        report_summary_states(draft)
+        compare_sums_in_words(draft)
+        return villages
+
+    def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
+        """Return what titles and saved answers give the fields that the sheet lacks."""
+        return self.finish_plan(plan)

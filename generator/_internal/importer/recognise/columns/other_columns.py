@@ -1,0 +1,89 @@
+"""Reads the columns that no field takes, and that bear on the rows: villages, and amounts in words."""
+
+from __future__ import annotations
+
+from generator._internal.formats.cells.numerals import read_sum
+from generator._internal.importer.recognise.columns.heading_hints import OF_OTHERS
+from generator._internal.messages import _
+from generator._internal.tables.columns.column_plan import BlockDraft
+
+# A column of the county or the township names offices, which keep no such table.
+_VILLAGE_KINDS = ("village", "community")
+_TEN_THOUSAND = 10_000
+
+
+def village_column(draft: BlockDraft) -> int | None:
+    """Return the column that gives each row its village; ask about other villages' names that may not."""
+    directory, table_village, vocabulary = draft.answers.directory, draft.answers.village, draft.vocabulary
+    if directory is None:
+        return None
+    # 村组 is read as the group, and 单位 as the unit, until their cells say more.
+    group, measure = draft.in_role("group"), draft.in_role("measure")
+    address_labels = [
+        label for label in draft.labels if vocabulary.personal_kind(label.upper, label.lower) == "address"
+    ]
+    address_labels = [
+        label
+        for label in address_labels
+        if draft.is_of_payments and not vocabulary.is_left_out(label.upper, label.lower)
+    ]
+    for label in (*draft.unplaced, *filter(None, (group, measure)), *address_labels):
+        if OF_OTHERS.search(label.text) or vocabulary.is_unshown(label.upper, label.lower):
+            continue
+        named = {
+            text: [village for village in directory.villages_called(text) if village.kind in _VILLAGE_KINDS]
+            for text in set(draft.cells.texts(label).values())
+        }
+        if not any(named.values()):
+            continue
+        has_table_village = any(table_village in found for found in named.values())
+        has_others = any(found and table_village not in found for found in named.values())
+        are_villages = all(found or directory.is_like_village(text) for text, found in named.items())
+        is_headed = "村" in label.text or "社区" in label.text
+        may_route = (
+            are_villages and label not in address_labels and (table_village is None or has_table_village)
+        )
+        if may_route and (is_headed or draft.is_of_payments):
+            if has_others or not all(named.values()):
+                if label != group:
+                    draft.release(label)
+                return label.column
+            if label != group:
+                draft.leave(label, _("各行都是本村"))
+        elif has_others and table_village is not None and (are_villages or draft.is_of_payments):
+            if label in draft.unplaced:
+                draft.ask("sheet-column-matters", label, holds=_("别的村的村名"))
+            elif not vocabulary.is_confirmed(label.upper, label.lower):
+                draft.say("sheet-column-matters", label, holds=_("别的村的村名"))
+    return None
+
+
+def compare_sums_in_words(draft: BlockDraft) -> None:
+    """Report each row whose amount written in words (大写) matches none of its numbers."""
+    money = [heading for role in ("amount", "income", "expense") if (heading := draft.in_role(role))]
+    mapped_indexes = {column.index for column in draft.columns}
+    factors = (1, _TEN_THOUSAND) if any("万元" in text for text in draft.above) else (1,)
+    for label in draft.labels if money else ():
+        if label.column in mapped_indexes:
+            continue
+        texts = draft.cells.texts(label)
+        sums = {row: read for row, text in texts.items() if (read := read_sum(text)) is not None}
+        if "大写" not in label.text and not (len(sums) == len(texts) and "金额" in label.text):
+            continue
+        # A merged cell holds the sum of several rows.
+        merges = [merge for merge in draft.grid.merges if merge.left == label.column]
+        shared = {row for m in merges if m.bottom > m.top for row in range(m.top, m.bottom + 1)}
+        for row, read in sums.items():
+            heading = next((heading for heading in money if draft.cells.figures(heading).get(row)), None)
+            if heading is None or row in shared or row in draft.plan.passed:
+                continue
+            # The words may be those of the balance, or of the sum before deductions.
+            figures = filter(None, (draft.cells.figures(other).get(row) for other in draft.labels))
+            if all(abs(figure) * factor != abs(read) for figure in figures for factor in factors):
+                stated = draft.cells.figures(heading)[row]
+                message_args = {
+                    "read": f"{read:,.2f}",
+                    "target": draft.heading(heading),
+                    "stated": f"{stated:,.2f}",
+                }
+                draft.report("sum-in-words", row, label.column, **message_args)

@@ -1,0 +1,1 @@
+"""The one reader of tables, committed or imported: see ``read_table``."""

@@ -1,0 +1,137 @@
+"""Findings and skipped rows, located by the sheets and cells of the clerk's workbook."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import field, replace
+from enum import StrEnum
+
+from generator._internal.config.catalogue.forbidden_columns import is_person_heading
+from generator._internal.formats.cells.grid import cell_name
+from generator._internal.formats.cells.quoting import (
+    is_heading,
+    is_long_number,
+    quoted,
+    quoted_heading,
+    typed,
+)
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.messages import N_
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.frozen import frozen
+from generator._internal.model.item import TableSchema
+
+HIDDEN = N_("（内容不显示）")
+# The first sheet of an annotated copy. Clerks import the copy again, and this sheet is no table.
+TO_CORRECT = N_("要改的地方")
+
+
+_BY_RULE = frozenset(
+    f"sheet-{code}"
+    for code in (
+        *("amount-reckoned", "balance-reckoned", "bank-sides", "by-dates", "categories", "categories-blank"),
+        *("category-unsure", "column-filled", "group-continued", "heading-likely", "joined", "newest-first"),
+        *("numbered", "numbers-open", "opening", "red-negative", "renumbered", "unit-applied"),
+        *("minus-dropped", "subject-sides", "transfer-paired"),
+    )
+)
+
+
+@frozen
+class CellFinding:
+    """A finding, and where in the clerk's workbook: ``cell`` is C14, 14 (a row), C (a column) or "".
+
+    ``file`` is set only where one table comes from several files. A routine finding asks for nothing.
+    """
+
+    finding: Finding
+    sheet: str = ""
+    cell: str = ""
+    file: str = ""
+    is_routine: bool = False
+
+    @property
+    def is_read_back(self) -> bool:
+        """Return whether this only reports an automatic step, and so is information, not a warning."""
+        return self.is_routine or self.finding.code in _BY_RULE
+
+
+class SkippedKind(StrEnum):
+    """What frames a table."""
+
+    TITLE = "title"
+    HEADING = "heading"
+    SCHEME = "scheme"  # a column that says which list this is
+
+
+@frozen
+class SkippedCells:
+    """A row or column that was not imported, and why. The skipped contents are never stored here.
+
+    ``amounts`` are those of a verified total, by column. ``bounds`` are the first and last column, from 0, if
+    only some cells of the row are meant. ``is_understood`` marks cells that were recognised and hold no data,
+    such as a heading. ``role`` is that of a row with figures, ``kind`` that of one that frames the table.
+    """
+
+    sheet: str
+    row: int | None
+    column: str | None
+    why: str
+    amounts: Mapping[str, str] = field(default_factory=dict)
+    is_understood: bool = False
+    bounds: tuple[int, int] | None = None
+    role: Role | None = None
+    kind: SkippedKind | None = None
+
+
+@frozen
+class FindingFactory:
+    """Creates the findings of one sheet and keeps personal data out of their messages.
+
+    ``hides`` returns whether a text is personal; with ``hides_all`` no cell is quoted.
+    """
+
+    file: str
+    sheet: str
+    hides: Callable[[str], bool]
+    hides_all: bool = False
+
+    def finding(
+        self,
+        code: str,
+        row: int | None = None,
+        column: int | None = None,
+        /,
+        *,
+        under: str | None = None,
+        **facts: object,
+    ) -> CellFinding:
+        """Return the finding ``code`` at a cell, row or column (counted from 0), or on the whole sheet.
+
+        ``under`` is the schema's column, ``facts`` are the values of the message's placeholders.
+        """
+        place = Place(self.file, None if row is None else row + 1, under)
+        return CellFinding(Finding.of(code, place, **facts), self.sheet, cell_name(row, column))
+
+    def shown(self, text: str) -> str:
+        """Return ``text`` as a finding may quote it."""
+        if self.hides_all or is_long_number(text) or self.hides(text):
+            return HIDDEN
+        return quoted(text)
+
+    def village(self, text: str) -> str:
+        """Return a village's name as a finding may quote it, also from a list of persons."""
+        is_place = text.strip().endswith(("村", "社区", "委会", "委员会"))
+        return (replace(self, hides_all=False) if is_place else self).shown(text)
+
+    def heading(self, text: str, schema: TableSchema) -> str:
+        """Return a heading as a finding may quote it; in a list of persons it may be a person's name."""
+        may_be_name = self.hides_all and not (is_heading(text, schema) or is_person_heading(text))
+        if may_be_name or is_long_number(text) or self.hides(text):
+            return HIDDEN
+        return quoted_heading(text)
+
+
+def answer_address(sheet: str, row: int, column: int) -> str:
+    """Return how the option --row names a cell."""
+    return typed(f"{sheet}:{cell_name(row, column)}")

@@ -1,0 +1,1 @@
+"""Maps a table's columns to the fields of a schema."""

@@ -1,0 +1,106 @@
+"""Tests on the cells below a heading that help to identify the column."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property
+
+from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal, read_amount
+from generator._internal.formats.cells.grid import Cell, Grid, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.units import money_factor, split_measure, unit_of_heading
+from generator._internal.tables.heading.footers import is_footer
+from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn
+from generator._internal.tables.rows.row_kinds import RowKind, closing_word, role_of, total_word
+
+# The figures of a column by row; a row without one counts as zero.
+Figures = Mapping[int, Decimal]
+
+
+class ColumnCells:
+    """Cached texts and numbers of each column of one block (one of several side-by-side tables).
+
+    Only the ``entries`` are read: the rows that look like data rows.
+    """
+
+    def __init__(self, grid: Grid, rows: Sequence[int], first: int, last: int) -> None:
+        self._grid, self._rows, self._first, self._last = grid, rows, first, last
+        self._texts: dict[int, dict[int, str]] = {}
+        self._figures: dict[int, Figures] = {}
+
+    @cached_property
+    def entries(self) -> list[int]:
+        """Return the rows whose text does not mark them as totals, captions or footers."""
+        rows = ((row, self._grid.rows[row][self._first : self._last + 1]) for row in self._rows)
+        return [
+            row
+            for row, cells in rows
+            if role_of(cells, len(cells), ()) is RowKind.RECORD and not closing_word(cells)
+        ]
+
+    def texts(self, label: HeadingLabel) -> Mapping[int, str]:
+        """Return the normalised text of each filled cell, by row; a merged cell appears in all its rows."""
+        index = label.column
+        if index not in self._texts:
+            tops = {
+                row: merge.top
+                for merge in self._grid.merges
+                if merge.left == index
+                for row in range(merge.top, merge.bottom + 1)
+            }
+            found = ((row, self._grid.rows[tops.get(row, row)][index].text) for row in self.entries)
+            self._texts[index] = {
+                row: normalise_label(text) for row, text in found if text.strip() and not is_nothing(text)
+            }
+        return self._texts[index]
+
+    def figures(self, label: HeadingLabel) -> Figures:
+        """Return the figures of a column, money in 元; {} where most of its cells are something else."""
+        if label.column not in self._figures:
+            unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+            factor = money_factor(unit) or Decimal(1)
+            texts = self.texts(label)
+            read = ((row, figure_in(self._grid.rows[row][label.column], factor)) for row in texts)
+            found = {row: figure for row, figure in read if figure is not None}
+            self._figures[label.column] = found if 2 * len(found) >= len(texts) else {}
+        return self._figures[label.column]
+
+    def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:
+        """Count the figures of ``others`` as those of ``label`` from now on."""
+        columns = [self.figures(heading) for heading in (label, *others)]
+        self._figures[label.column] = {row: f for figures in columns for row, f in figures.items() if f}
+
+
+def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
+    """Return the number in a cell, times ``factor`` unless it has a unit of its own; None for no number."""
+    if cell.number is not None:
+        return cell.number * factor
+    text = normalise_label(cell.exact or cell.text)
+    if is_plain_decimal(text):
+        return Decimal(text) * factor
+    amount = read_amount(split_measure(text)[0].removeprefix("+"))
+    if amount is None:
+        return None
+    return amount.number if amount.has_unit else amount.number * factor
+
+
+def take_turns(grid: Grid, rows: Sequence[int], columns: Sequence[MappedColumn]) -> bool:
+    """Return whether the columns are mutually exclusive in every row, like 收入项目 and 支出项目."""
+    return all(sum(not grid.rows[row][column.index].is_blank for column in columns) <= 1 for row in rows)
+
+
+def is_foot_row(grid: Grid, row: int) -> bool:
+    return role_of(grid.rows[row], grid.width, ()) in (RowKind.FOOTER, RowKind.NOTE, RowKind.PAGE)
+
+
+def holds_figures_alone(grid: Grid, rows: Sequence[int], column: int) -> bool:
+    """Return whether a column holds only digits: a column headed 编号 may be more than a running number."""
+    texts = [
+        normalise_label(grid.rows[row][column].text) for row in rows if not grid.rows[row][column].is_blank
+    ]
+    return all(text.isdigit() or total_word([text_cell(text)]) or is_footer(text) for text in texts)
+
+
+def has_content(grid: Grid, rows: Sequence[int], column: int) -> bool:
+    return any(not grid.rows[row][column].is_blank for row in rows)

@@ -1,0 +1,200 @@
+"""The mapping from a table's columns to schema fields, while it is built and once it is final.
+
+A block is one of the tables that stand side by side under one header row; most sheets have only one. A label
+(``HeadingLabel``) is the heading of one column.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from generator._internal.formats.cells.grid import Cell, Grid, column_name
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.title_dates import find_dates, times_of
+from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.tables.answers import Answers
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.tables.columns.column_contents import ColumnCells
+from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn, TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable
+
+
+@dataclass(slots=True)
+class ColumnPlan:
+    """The blocks of a table with their mapped columns, and the findings of the mapping.
+
+    ``stated`` holds values that a heading implies for all rows: 面积（亩） gives the unit. ``added`` are the
+    columns that the sheet lacks, by their index right of the sheet. ``cells`` override the sheet's cells, by
+    row and column: 记-1 for 记 beside 1. ``passed`` are rows to skip, ``skipped`` the reasons.
+    ``label_values`` are field values taken from section headings, by row and the block's first column;
+    ``villages`` are village names taken from them, by row. ``serial`` is the field of row numbers,
+    ``numbered`` that field if the importer must generate it. ``around`` are the sheet and file names.
+    ``headings`` gives the field of every heading, "" where it is no field by itself.
+    """
+
+    blocks: list[TableBlock] = field(default_factory=list)
+    findings: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    serial: Field | None = None
+    numbered: Field | None = None
+    stated: dict[str, str] = field(default_factory=dict)
+    added: dict[int, Field] = field(default_factory=dict)
+    around: tuple[str, ...] = ()
+    cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
+    passed: set[int] = field(default_factory=set)
+    label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    villages: dict[int, str] = field(default_factory=dict)
+    headings: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass
+class BlockDraft:
+    """The column mapping of one block while it is being built.
+
+    Each of ``labels`` is mapped (in ``columns``), undecided (in ``unplaced``), or ignored. ``supplied`` are
+    fields that get their values without a column. ``vocabulary`` matches headings to fields. ``span`` is the
+    first and last day of the period.
+    """
+
+    grid: Grid
+    table: SheetTable
+    vocabulary: Vocabulary
+    reporter: FindingFactory
+    plan: ColumnPlan
+    answers: Answers
+    span: tuple[date, date] | None
+    first: int
+    last: int
+    labels: Sequence[HeadingLabel]
+    columns: list[MappedColumn] = field(default_factory=list)
+    unplaced: list[HeadingLabel] = field(default_factory=list)
+    supplied: set[str] = field(default_factory=set)
+
+    def __post_init__(self) -> None:
+        """Number equal headings, so that the clerk can say of each what it is: 第2个金额."""
+        counts, seen = Counter(label.text for label in self.labels), Counter[str]()
+        self.twins: dict[int, HeadingLabel] = {}
+        for label in (label for label in self.labels if counts[label.text] > 1):
+            seen[label.text] += 1
+            self.twins[label.column] = replace(label, upper=f"第{seen[label.text]}个{label.upper}")
+        answered = {
+            at: twin for at, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
+        }
+        self.labels = [answered.get(label.column, label) for label in self.labels]
+
+    @cached_property
+    def cells(self) -> ColumnCells:
+        """Return what the block's columns hold."""
+        return ColumnCells(self.grid, self.table.rows, self.first, self.last)
+
+    @property
+    def above(self) -> list[str]:
+        """Return the texts around the block, the nearest first."""
+        rows = (self.grid.rows[row][self.first : self.last + 1] for row in reversed(self.table.title_rows))
+        texts = [cell.text for cells in rows for cell in cells if not cell.is_blank]
+        return [*texts, *reversed(self.table.titles), *self.plan.around]
+
+    @property
+    def is_of_payments(self) -> bool:
+        """Return whether the table lists what persons were paid."""
+        return all(self.vocabulary.schema.name_of(role) for role in ("person", "amount"))
+
+    @property
+    def span_word(self) -> str:
+        """Return 月, 季 or 年 for a table of that length of time, else ""."""
+        if self.span is None:
+            return ""
+        first, last = self.span
+        return {0: "月", 2: "季", 11: "年"}.get(12 * (last.year - first.year) + last.month - first.month, "")
+
+    def labels_of(self, name: str | None) -> list[HeadingLabel]:
+        """Return the headings of the columns that are mapped to the field ``name``."""
+        indexes = {column.index for column in self.columns if column.field.name == name}
+        return [label for label in self.labels if label.column in indexes]
+
+    def in_role(self, role: str) -> HeadingLabel | None:
+        """Return the heading of the first column that is mapped to the field with ``role``, or None."""
+        return next(iter(self.labels_of(self.vocabulary.schema.name_of(role))), None)
+
+    def take(self, label: HeadingLabel, column: Field, heading: str = "") -> None:
+        """Map a column to a field; ``heading`` replaces the sheet's heading text if given."""
+        self.release(label)
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
+        self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
+
+    def release(self, label: HeadingLabel) -> None:
+        """Remove a column from both the mapped and the undecided columns."""
+        self.columns = [column for column in self.columns if column.index != label.column]
+        self.unplaced = [other for other in self.unplaced if other != label]
+
+    def leave(self, label: HeadingLabel, why: str) -> None:
+        """Ignore a column, and record ``why``."""
+        self.release(label)
+        self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column_name(label.column), why))
+
+    def heading(self, label: HeadingLabel) -> str:
+        """Return a heading as a finding may quote it."""
+        # The heading of a numeric column is not a person's name, so it may be quoted.
+        reporter = replace(self.reporter, hides_all=False) if self.cells.figures(label) else self.reporter
+        return reporter.heading(label.text, self.vocabulary.schema)
+
+    def is_of_other_period(self, label: HeadingLabel) -> bool:
+        """Return whether a heading names a month, quarter or year that is outside the table's period."""
+        if self.span is None:
+            return False
+        first, last = self.span
+        named = times_of([find_dates(label.text)], None, first.year).fitting
+        return any(period.end < first or last < period.start for period in named)
+
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.plan.findings.append(self.reporter.finding(code, row, column, **facts))
+
+    def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
+        """Report a finding at a column's heading; ``facts`` are the message's arguments."""
+        heading, row = self.heading(self.twins.get(label.column, label)), self.table.heading.row + label.down
+        self.report(
+            code, row, label.column, under=under, **{"heading": heading, "typed": typed(heading), **facts}
+        )
+
+    def say_left(self, label: HeadingLabel) -> None:
+        """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""
+        self.say("sheet-heading-left", label)
+        if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
+            self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
+
+    def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
+        """Ask about a column, which is not read until the clerk has answered."""
+        self.leave(label, _("还不知道这一列是什么，没有读入"))
+        self.say(code, label, None, **facts)
+
+    def ask_for_field(self, label: HeadingLabel) -> None:
+        """Ask which of the item's fields a column is."""
+        names = "、".join(column.name for column in self.vocabulary.schema.fields)
+        self.ask("sheet-heading-unknown", label, columns=names)
+
+    def compare_unit(self, label: HeadingLabel, column: Field) -> None:
+        """Report a heading whose unit is not that of its field."""
+        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        is_money = bool(unit) and money_factor(unit) is not None
+        is_other = unit in MEASURES and bool(column.unit) and normalise_label(column.unit) != unit
+        if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):
+            unit, is_other = _("每月"), True
+        if (is_money and column.unit not in ("元", "", None)) or is_other:
+            message_args = {
+                "heading": label.text,
+                "unit": unit,
+                "column": column.name,
+                "expected": column.unit,
+            }
+            self.say("sheet-unit", label, column.name, **message_args)

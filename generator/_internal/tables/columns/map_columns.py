@@ -1,0 +1,272 @@
+"""Maps the columns of a sheet's table to the fields of a schema, and reports those left out.
+
+``draft`` is the mapping in progress of one block, that is one of several side-by-side tables. Its ``take``
+maps a column, ``leave`` ignores it, ``say`` reports a finding and ``ask`` asks the clerk.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import pairwise
+from typing import Protocol
+
+from generator._internal.formats.cells.grid import Grid, text_cell
+from generator._internal.formats.cells.header_names import ColumnMapping, Vocabulary, is_serial
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.formats.cells.units import unit_counted, unit_of_heading
+from generator._internal.messages import N_, _
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.answers import Answers
+from generator._internal.tables.cell_findings import FindingFactory
+from generator._internal.tables.columns.column_contents import (
+    has_content,
+    holds_figures_alone,
+    is_foot_row,
+)
+from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
+from generator._internal.tables.columns.contract_terms import FIRST, LAST, WORDS
+from generator._internal.tables.heading.header_rows import (
+    HeadingLabel,
+    MappedColumn,
+    SplitDate,
+    TableBlock,
+    is_serial_heading,
+    is_village,
+)
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.section_labels import join_sides, read_sections
+from generator._internal.tables.layouts.side_by_side import blocks_of
+from generator._internal.tables.layouts.single_amount import place_amount
+
+_YEAR = lazy_regex(r"([12]\d{3})年?")
+_VOUCHER_KIND = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
+_VOUCHER_NUMBER = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
+_KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
+
+
+class Adviser(Protocol):
+    """Settles the columns that their headings leave open, at three stages of a block's mapping."""
+
+    def sides(self, draft: BlockDraft) -> int | None:
+        """Return what tells a ledger's income from its expense, if the layout is one of its own."""
+
+    def choose(self, draft: BlockDraft) -> Collection[int]:
+        """Leave each field at most one column; return the columns whose unit is settled."""
+
+    def finish(self, draft: BlockDraft, villages: int | None) -> int | None:
+        """Account for every column that is left; return the one that names each row's village."""
+
+    def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
+        """Return the values of the fields that a finished plan lacks."""
+
+
+def plan_columns(
+    grid: Grid,
+    table: SheetTable,
+    vocabulary: Vocabulary,
+    span: tuple[date, date] | None,
+    answers: Answers,
+    reporter: FindingFactory,
+    adviser: Adviser,
+) -> ColumnPlan:
+    """Return how to read ``table`` into the schema of ``vocabulary``."""
+    plan = ColumnPlan(serial=vocabulary.serial_field, around=tuple(answers.names[:2]))
+    for bounds in blocks_of(table.heading, vocabulary, grid.width):
+        draft = BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *bounds)
+        plan.blocks.append(_plan_block(draft, adviser))
+    _add_columns(grid, vocabulary, answers.confirmed, plan)
+    return plan
+
+
+def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
+    """Map columns by their headings first, then correct the mapping by their cells."""
+    vocabulary, labels = draft.vocabulary, draft.labels
+    split_date = _month_and_day(labels, vocabulary)
+    villages = None
+    for label in labels:
+        if split_date is not None and label.column in (split_date.month, split_date.day):
+            draft.supplied.add(split_date.field.name)
+        elif _map_by_heading(draft, label):
+            continue
+        elif is_village(label):
+            villages = label.column
+        else:
+            draft.unplaced.append(label)
+    unshared = {column.field.name for column in draft.columns if not column.shared}
+    draft.columns = [c for c in draft.columns if not c.shared or c.field.name not in unshared]
+    split_date = _with_year(draft, split_date)
+    _join_voucher_number(draft)
+    sides = None
+    if vocabulary.sides:
+        sides = adviser.sides(draft)
+        sides = place_amount(draft) if sides is None else sides
+    if sides is not None:
+        draft.supplied |= {column.name for column in vocabulary.sides.values()}
+    _ignore_serial_and_empty(draft)
+    join_sides(draft)
+    converted = adviser.choose(draft)
+    captions = read_sections(draft)
+    villages = adviser.finish(draft, villages)
+    _read_units(draft, converted)
+    _report_unheaded(draft)
+    fields = {column.index: column.field.name for column in draft.columns}
+    draft.plan.headings |= {
+        draft.twins.get(label.column, label).text: fields.get(label.column, "")
+        for label in labels
+        if not vocabulary.personal_kind(label.upper, label.lower)
+    }
+    serials = tuple(label.column for label in labels if is_serial_heading(label))
+    columns = tuple(sorted(draft.columns, key=lambda column: column.index))
+    return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides, captions)
+
+
+def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Map a column or leave it out, if its heading says enough; return whether it does."""
+    vocabulary = draft.vocabulary
+    column = vocabulary.field_of(label.upper, label.lower)
+    if vocabulary.is_left_out(label.upper, label.lower):
+        draft.leave(label, _("记住的对应：这一列不收"))
+    elif kind := vocabulary.personal_kind(label.upper, label.lower):
+        draft.leave(label, _("个人信息，没有读入"))
+        draft.report("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
+    elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
+        # The clerk's answer names no field of this item; a guess would look like a confirmed mapping.
+        draft.ask_for_field(label)
+    elif column is None:
+        return False
+    elif days := vocabulary.days_of(label.text):
+        parts = [(days[0], FIRST), (days[1], LAST), *([] if column in days else [(column, WORDS)])]
+        draft.columns += [
+            MappedColumn(label.column, label.text, column, None, part) for column, part in parts
+        ]
+    else:
+        # 借方金额（支出） names income or expense explicitly, so 借 (debit) is not ambiguous.
+        draft.take(label, column, column.name if vocabulary.side_in_brackets(label.text) else "")
+    return True
+
+
+def _ignore_serial_and_empty(draft: BlockDraft) -> None:
+    # The label of a section stands alone in its row, in the column of the running numbers.
+    rows = [row for row in draft.table.rows if sum(not cell.is_blank for cell in draft.grid.rows[row]) > 1]
+    for label in list(draft.unplaced):
+        if is_serial_heading(label) and holds_figures_alone(draft.grid, rows, label.column):
+            draft.leave(label, _("只是行次，本项没有这一列"))
+        elif not has_content(draft.grid, draft.table.rows, label.column):
+            draft.leave(label, _("有表头，没有内容"))
+
+
+def _read_units(draft: BlockDraft, converted: Collection[int]) -> None:
+    """Compare the unit in each heading with that of its field, and note the unit of a quantity."""
+    by_index = {label.column: label for label in draft.labels}
+    for column in draft.columns:
+        label = by_index[column.index]
+        if not column.shared and column.index not in converted:
+            draft.compare_unit(label, column.field)
+        if column.field.role == "quantity":
+            draft.plan.stated |= _measure(label, draft.vocabulary)
+
+
+def _join_voucher_number(draft: BlockDraft) -> None:
+    """Read 记 under 字 and 1 under 号 as the voucher's number 记-1."""
+    name = draft.vocabulary.schema.name_of("voucher")
+    mapped = draft.in_role("voucher")
+    for kind, number in pairwise(draft.labels) if name else ():
+        words = [without_brackets(label.lower)[0] for label in (kind, number)]
+        if not (_VOUCHER_KIND.fullmatch(words[0]) and _VOUCHER_NUMBER.fullmatch(words[1])):
+            continue
+        kinds, numbers = draft.cells.texts(kind), draft.cells.texts(number)
+        is_free = number == mapped or (mapped is None and number in draft.unplaced)
+        if not is_free or draft.vocabulary.is_confirmed(kind.upper, kind.lower):
+            continue
+        if not all(map(_KIND_OF_VOUCHER.fullmatch, kinds.values())):
+            continue
+        draft.take(number, draft.vocabulary.schema.field_named(str(name)))
+        # Under a heading of its own, a number needs its kind only where there are several.
+        if number == mapped and not number.upper and len(set(kinds.values())) < 2:
+            draft.leave(kind, _("经手、审批、票据等，网页上没有这一列"))
+            continue
+        draft.leave(kind, _("和右边的号合成了凭证号"))
+        for row in kinds.keys() & numbers.keys():
+            if numbers[row].isdigit():
+                draft.plan.cells[row, number.column] = text_cell(f"{kinds[row]}-{numbers[row]}")
+
+
+def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | None:
+    """Return a date of 月 and 日 with the year that a column 年 gives all its rows."""
+    for label in list(draft.unplaced) if split_date is not None else ():
+        years = set(draft.cells.texts(label).values()) if normalise_label(label.lower) == "年" else set()
+        if split_date is not None and len(years) == 1 and (match := _YEAR.fullmatch(years.pop())):
+            draft.leave(label, _("和月、日合成了日期"))
+            return replace(split_date, year=int(match[1]))
+    return split_date
+
+
+def _measure(label: HeadingLabel, vocabulary: Vocabulary) -> dict[str, str]:
+    """Return the unit that the heading of a quantity states, by the column of units; {} for none."""
+    name = vocabulary.schema.name_of("measure")
+    unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+    unit = unit or unit_counted(label.text) or unit_counted(label.upper)
+    if name is None or unit not in vocabulary.schema.field_named(name).constraints.get("enum", ()):
+        return {}
+    return {name: unit}
+
+
+def _month_and_day(labels: Sequence[HeadingLabel], vocabulary: Vocabulary) -> SplitDate | None:
+    """Return the pair of columns 月 and 日 that stands for the table's date, or None."""
+    days = [column for column in vocabulary.schema.fields if column.type == "date"]
+    chosen = next((column for column in days if column.role == "date"), days[0] if len(days) == 1 else None)
+    for left, right in pairwise(labels):
+        if chosen is not None and (normalise_label(left.lower), normalise_label(right.lower)) == ("月", "日"):
+            match = _YEAR.match(normalise_label(left.upper))
+            return SplitDate(left.column, right.column, chosen, int(match[1]) if match else None)
+    return None
+
+
+def _report_unheaded(draft: BlockDraft) -> None:
+    """Report columns that have cells but no heading."""
+    grid, headed = draft.grid, {label.column for label in draft.labels}
+    for column in range(draft.first, draft.last + 1):
+        if column in headed:
+            continue
+        rows = [row for row in draft.table.rows if not grid.rows[row][column].is_blank]
+        # A cell alone in its row is a title or a note, and is reported as such.
+        rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
+        rows = [row for row in rows if not is_foot_row(grid, row)]
+        if rows:
+            draft.report("sheet-cell-outside", rows[0], column, count=len(rows))
+
+
+def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, plan: ColumnPlan) -> None:
+    """Add each required column that a block lacks on the right of the sheet."""
+    index = grid.width
+    labelled = {name for values in plan.label_values.values() for name in values}
+    for number, block in enumerate(plan.blocks):
+        present = {column.field.name for column in block.columns} | set(plan.stated)
+        if block.split_date is not None:
+            present.add(block.split_date.field.name)
+        added = []
+        for column in vocabulary.schema.fields:
+            if column.name in present or not (column.is_required or column.name in labelled):
+                continue
+            if is_serial(column) and vocabulary.schema.primary_key == (column.name,):
+                if column.name not in confirmed.constants:
+                    plan.numbered = column
+                continue
+            added.append(MappedColumn(index, column.name, column))
+            plan.added[index] = column
+            index += 1
+        if added:
+            plan.blocks[number] = replace(block, columns=(*block.columns, *added))
+
+
+_PERSONAL = {
+    "citizen-id": N_("证件号码"),
+    "account": N_("银行账号"),
+    "phone": N_("电话"),
+    "address": N_("住址"),
+    "birth-date": N_("年龄、生日"),
+    "health": N_("身体状况"),
+    "reason": N_("家庭情况"),
+}

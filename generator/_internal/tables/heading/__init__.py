@@ -1,0 +1,1 @@
+"""Finds a sheet's tables: their titles, headings and footers."""

@@ -1,0 +1,123 @@
+"""Decides whether 借 (debit) is income, as in a cash book, or expense, as on a bank statement.
+
+Income and expense are the two sides. A line is a row's amounts, its ``flow`` income less expense; ``facts``
+is what else is known of the table.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.header_names import side_in
+from generator._internal.formats.cells.quoting import typed
+from generator._internal.formats.cells.row_words import side_by_verb
+from generator._internal.messages import _
+from generator._internal.model.item import TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.rows.figure_line import FigureLine, TableFacts
+from generator._internal.tables.rows.row_answers import RowAnswers
+from generator._internal.tables.rows.row_records import ReadContext
+from generator._internal.tables.sums.balance_chain import follow_balances
+
+_BANK = lazy_regex("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
+_ACCOUNT = lazy_regex(r"[\W\d_]*[^\W\d_]{2,5}(收入|支出|费用)(?![^\W\d_])")
+_BOOK = lazy_regex("日记账|明细账|现金|凭证|科目")
+
+
+def settle_sides(
+    context: ReadContext,
+    table: SheetTable,
+    plan: ColumnPlan,
+    lines: Sequence[FigureLine],
+    facts: TableFacts,
+    answers: RowAnswers,
+) -> TableBlock | None:
+    """Return the block with income and expense swapped where that is meant; ask where nothing decides it.
+
+    The balances decide, but not against both the sheet's layout and the words of the summaries. Without
+    balances, these two must not disagree.
+    """
+    block = plan.blocks[0]
+    pair = [column for column in block.columns if column.field.name in (facts.sides or ())]
+    if len(pair) != 2 or not all(c.heading[:1] in "借贷" and not side_in(c.heading) for c in pair):
+        return None
+    income = next(column for column in pair if column.field.role == "income")
+    debit, credit = pair if pair[0].heading.startswith("借") else pair[::-1]
+    # Each vote is 1 for the sides as they are mapped, -1 for swapped sides, 0 for no opinion.
+    as_mapped, swapped = (len(follow_balances(lines, facts, sign).moving) for sign in (1, -1))
+    texts = "".join([*table.titles, *table.heading.texts, *plan.around])
+    is_book, bank_words = (
+        bool(_BOOK.search("".join([*table.titles, *plan.around]))),
+        set(_BANK.findall(texts)),
+    )
+    layout_vote = (is_book or bool(_BOOK.search(texts) and len(bank_words) < 2)) - (
+        not is_book and len(bank_words) > 1
+    )
+    layout_vote *= 1 if income is debit else -1
+    words = _by_words(lines, context.schema)
+    account_vote = _by_accounts(context, table, lines) if words else 0
+    account_vote = account_vote if account_vote == words else 0
+    is_answered = bool(answers.headings & {column.heading for column in pair})
+    if layout_vote == words and layout_vote * (as_mapped - swapped) < 0:
+        vote = int(is_answered)  # a deficit without its sign runs like the bank's balance
+    elif as_mapped != swapped:
+        vote = as_mapped - swapped
+    elif layout_vote == words != 0:
+        vote = layout_vote
+    elif is_answered:
+        vote = 1
+    else:
+        vote = account_vote or (0 if layout_vote and words else layout_vote or words)
+    if not vote and any(line.flow for line in lines):
+        headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
+        row = table.heading.row + table.heading.depth - 1
+        context.reading.findings += [
+            context.reporter.finding("sheet-sides-open", row, column.index, **headings) for column in pair
+        ]
+    if vote >= 0:
+        return None
+    if income is debit and account_vote and as_mapped == swapped:
+        context.report("sheet-subject-sides")
+    elif income is debit:
+        reason = _("余额") if as_mapped != swapped else _("表的样子和摘要")
+        context.report("sheet-bank-sides", reason=reason)
+    other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
+    columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
+    return replace(block, columns=columns)
+
+
+def _by_accounts(context: ReadContext, table: SheetTable, lines: Sequence[FigureLine]) -> int:
+    """Return 1 or -1 like ``_by_words`` if every entry's 科目 is one of income or costs, and all agree."""
+    indexes = [label.column for label in table.heading.labels if "科目" in label.text]
+    votes = set()
+    for line in lines:
+        if line.flow and line.worded is None:
+            sides = (_side_of_account(context.grid.rows[line.row][index].text) for index in indexes)
+            side = next(filter(None, sides), "")
+            votes.add(0 if not side else 1 if (line.flow > 0) == (side == "income") else -1)
+    return votes.pop() if len(votes) == 1 else 0
+
+
+def _side_of_account(account: str) -> str:
+    """Return "income" for an account of income such as 补助收入, "expense" for one of costs, else ""."""
+    match = _ACCOUNT.match(account)
+    return "" if match is None else "income" if match[1] == "收入" else "expense"
+
+
+def _by_words(lines: Sequence[FigureLine], schema: TableSchema) -> int:
+    """Return 1 if the summaries speak for the sides as they are, -1 if against them, else 0."""
+    votes = []
+    for line in lines:
+        side = side_by_verb(line.label)
+        if not side:
+            named = {side for word, side in schema.rows.keywords if word in line.label}
+            side = named.pop() if len(named) == 1 else ""
+        if side and line.flow and line.worded is None:
+            votes.append(1 if (line.flow > 0) == (side == "income") else -1)
+    margin = sum(votes)
+    # A refund or a misread word may dissent: three of four must agree.
+    return 0 if not votes or 2 * abs(margin) < len(votes) else 1 if margin > 0 else -1

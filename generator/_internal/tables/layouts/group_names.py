@@ -1,0 +1,107 @@
+"""Fills in the group where a list names it only once, above the group's rows or in the first of them.
+
+A group is a villagers' group (村民小组), the subdivision of a village. A ledger's entity is whose money it
+is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from generator._internal.formats.cells.grid import Cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.schema_roles import is_ledger
+
+_GROUP_NAME = lazy_regex(
+    r"(?:第?[一二三四五六七八九十0-9]{1,3}|[\u3400-\u9fff]{1,4})(?:村民小组|居民小组|小组|组|社|队|屯|湾|院落)"
+)
+OF_A_GROUP = "组级集体"
+_NUMBERED = "第?[一二三四五六七八九十0-9]{1,3}(?:村民)?小?组"
+_GROUP_SHEET_NAME = lazy_regex(f"{_NUMBERED}(?:现金|银行|收支|日记|账|存款)*")
+_GROUP_IN_TITLE = lazy_regex(f"(?:单位|主体|账套|户名|组别):(?:.*村)?{_NUMBERED}")
+_ANY_GROUP = lazy_regex(_NUMBERED)
+# One group, and not the end of a range, a count of groups, or a word such as 组长.
+_ONE_GROUP = lazy_regex(f"(?<![-~—、,至到和及共等第一二三四五六七八九十0-9]){_NUMBERED}(?![织长级成])")
+
+
+def group_in_titles(texts: Sequence[str]) -> str:
+    """Return the group in the first text that speaks of any; "" for none or several."""
+    for text in texts:
+        named = set(_ANY_GROUP.findall(text))
+        if named:
+            return named.pop() if len(named) == 1 and set(_ONE_GROUP.findall(text)) == named else ""
+    return ""
+
+
+def is_place_name(text: str) -> bool:
+    """Return whether a text is the name of a group, a village or a township."""
+    return _GROUP_NAME.fullmatch(text) is not None or (
+        len(text) > 2 and text.endswith(("村", "社区", "镇", "乡"))
+    )
+
+
+def group_as_entity(
+    plan: ColumnPlan, schema: TableSchema, titles: Sequence[str], sheet: str
+) -> dict[str, str]:
+    """Return {entity column: 组级集体} if a ledger lacks it and its sheet name or title names a group."""
+    entity = next((column for column in plan.added.values() if column.role == "entity"), None)
+    if entity is None or not is_ledger(schema):
+        return {}
+    if OF_A_GROUP not in entity.constraints.get("enum", ()) or any(
+        entity.name in t for t in plan.label_values.values()
+    ):
+        return {}
+    is_named = _GROUP_SHEET_NAME.fullmatch(normalise_label(sheet)) or any(
+        _GROUP_IN_TITLE.search(normalise_label(title)) for title in titles
+    )
+    return {entity.name: OF_A_GROUP} if is_named else {}
+
+
+class GroupNames:
+    """Fills in the group of rows that do not repeat it; made anew for each table."""
+
+    def __init__(self, schema: TableSchema, reporter: FindingFactory) -> None:
+        # Only in lists of persons: in other tables the group is the subject of a row and never repeats.
+        self._column = schema.name_of("group") if schema.name_of("person") else None
+        self._reporter = reporter
+        self._name, self._is_caption, self._filled = "", False, 0
+
+    @property
+    def current(self) -> str:
+        """Return the group of the last record."""
+        return self._name
+
+    def opens(self, cells: Sequence[Cell]) -> bool:
+        """Return whether a row holds only a group's name, and if so use that group for the next rows."""
+        words = [normalise_label(cell.text).rstrip(":") for cell in cells if not cell.is_blank]
+        return len(set(words)) == 1 and self.open(words[0])
+
+    def is_name(self, text: str) -> bool:
+        """Return whether a text is the name of a group, in a table that has groups."""
+        return self._column is not None and _GROUP_NAME.fullmatch(text) is not None
+
+    def open(self, name: str) -> bool:
+        """Use the group ``name`` for the next rows; return False if it is no group's name."""
+        if self.is_name(name):
+            self._name, self._is_caption = name, True
+        return self.is_name(name)
+
+    def fill(self, cells: dict[str, str]) -> None:
+        """Fill in the group of a record that has none."""
+        if self._column is None:
+            return
+        if cells[self._column]:
+            self._name, self._is_caption = cells[self._column], False
+        elif self._name:
+            cells[self._column] = self._name
+            self._filled += not self._is_caption
+
+    def findings(self) -> Iterator[CellFinding]:
+        """Yield one finding for all rows whose group was filled in."""
+        if self._filled and self._column is not None:
+            message_args = {"column": self._column, "count": self._filled}
+            yield self._reporter.finding("sheet-group-continued", None, under=self._column, **message_args)

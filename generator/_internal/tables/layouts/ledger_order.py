@@ -1,0 +1,117 @@
+"""Sorts a ledger's rows: opening balance first, then transactions by date.
+
+``reading`` holds the parsed rows of a table. An opening is the row with the balance brought forward.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from itertools import pairwise
+
+from generator._internal.model.item import TableSchema
+from generator._internal.model.period import Period
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.header_rows import BY_CAPTION
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.schema_roles import account_columns
+from generator._internal.tables.table_reading import TableReading
+
+# How many days a date may precede that of the row above: if its month cell is empty, and otherwise.
+_MAX_DAYS_BACK_NO_MONTH, _MAX_DAYS_BACK = 10, 200
+
+
+def put_in_order(reading: TableRows, plan: ColumnPlan, schema: TableSchema, reporter: FindingFactory) -> None:
+    """Fill in missing dates, reverse a newest-first ledger, and move a single opening to the top."""
+    day, records = schema.name_of("date"), reading.records
+    if day is None:
+        return
+    _fill_days(reading, day, reporter)
+    before = list(records)
+    if reading.is_backwards:
+        records.reverse()
+        reading.findings.append(reporter.finding("sheet-newest-first"))
+    openings = [record for record in records if record.is_opening]
+    accounts = {tuple(r.cells[name] for name in account_columns(schema)) for r in records if not r.is_opening}
+    if len(openings) == 1 and len(accounts) == 1:
+        is_moved = records[0] is not openings[0]
+        records.sort(key=lambda record: not record.is_opening)
+        openings[0].cells.update(_missing_account_cells(openings[0], records[-1], schema))
+        if is_moved:
+            openings[0].cells[day] = ""
+    _date_openings(records, day, schema)
+    serial = plan.serial
+    # Income and expense that are listed apart are each numbered from 1.
+    is_split_by_side = len(plan.blocks) > 1 or plan.blocks[0].sides == BY_CAPTION
+    is_moved = any(first is not other for first, other in zip(before, records, strict=True))
+    if serial is not None and (is_split_by_side or is_moved):
+        numbers = [record.cells[serial.name] for record in records]
+        if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
+            for record in records:
+                record.cells[serial.name] = ""
+
+
+def days_turning_back(reading: TableReading) -> Iterator[CellFinding]:
+    """Yield a finding at the first date that jumps so far back that a new month or year seems omitted."""
+    schema, plan = reading.schema, reading.plan
+    day, income = schema.name_of("date") or "", schema.name_of("income") or ""
+    entries = [record for record in reading.records if record.cells.get(day) and not record.is_opening]
+    names = account_columns(schema)
+    side_changes = sum(
+        bool(first.cells.get(income)) != bool(other.cells.get(income)) for first, other in pairwise(entries)
+    )
+    for first, other in pairwise(entries):
+        if (first.block, [first.cells[name] for name in names]) != (
+            other.block,
+            [other.cells[name] for name in names],
+        ):
+            continue
+        before, after = (date.fromisoformat(record.cells[day]) for record in (first, other))
+        is_run = other.has_balance or bool(first.cells.get(income)) == bool(other.cells.get(income))
+        split = plan.blocks[other.block].split_date
+        lacks_month = split is not None and reading.grid.rows[other.row][split.month].is_blank
+        # Where income and expense are listed apart, the days begin anew once.
+        if (is_run or side_changes > 1) and (before - after).days > (
+            _MAX_DAYS_BACK_NO_MONTH if lacks_month else _MAX_DAYS_BACK
+        ):
+            column = plan.blocks[other.block].column_of(day)
+            index = split.day if split else column.index if column else None
+            yield reading.reporter.finding(
+                "sheet-days-turn-back", other.row, index, under=day, before=before, after=after
+            )
+            return
+
+
+def _missing_account_cells(opening: Record, entry: Record, schema: TableSchema) -> dict[str, str]:
+    return {name: entry.cells[name] for name in account_columns(schema) if not opening.cells[name]}
+
+
+def _date_openings(records: list[Record], day: str, schema: TableSchema) -> None:
+    """Give an opening without a date the first day of the period of the entry that follows it."""
+    following = ""
+    for record in reversed(records):
+        if record.is_opening and not record.cells[day] and following and schema.rows.period_kind:
+            record.cells[day] = Period.holding(
+                date.fromisoformat(following), schema.rows.period_kind
+            ).start.isoformat()
+        following = record.cells[day] or following
+
+
+def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
+    """Copy each date down to the following rows of its block that have none."""
+    error_lines = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
+    last: dict[int, str] = {}
+    filled = 0
+    for record in reading.records:
+        if record.is_opening:
+            # The balance brought forward is dated the first day, which says nothing of the next entry.
+            last[record.block] = ""
+        elif record.cells[day]:
+            last[record.block] = record.cells[day]
+        elif last.get(record.block) and record.row + 1 not in error_lines:
+            record.cells[day] = last[record.block]
+            filled += 1
+    if filled:
+        message_args = {"column": day, "count": filled}
+        reading.findings.append(reporter.finding("sheet-group-continued", None, under=day, **message_args))

@@ -1,0 +1,180 @@
+"""Normalises sign conventions: a minus before every payment, or 贷 beside an overdraft.
+
+借 is debit and 贷 credit. A block is one of several side-by-side tables; a side is income or expense.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import pairwise
+
+from generator._internal.formats.cells.grid import Cell, Grid
+from generator._internal.formats.cells.header_names import side_in
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import side_by_verb
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.header_rows import (
+    BY_CAPTION,
+    BY_SIGN,
+    MappedColumn,
+    TableBlock,
+)
+from generator._internal.tables.layouts.bank_exports import is_bank_export
+from generator._internal.tables.layouts.red_figures import (
+    figure_of,
+    says_reversal,
+    signs_by_balance,
+)
+from generator._internal.tables.rows.row_kinds import caption_side, closing_word, total_word
+from generator._internal.tables.schema_roles import is_ledger
+from generator._internal.tables.table_reading import TableReading
+
+_MINUS = lazy_regex("[-−－﹣–—△▲负()（）]")
+_MONEY_BACK = lazy_regex("退[回还款费多]|返还|收回|更正|调减|^[冲退](?![洗水刷锋沟耕役休伍])")
+_CREDIT = "贷"
+_MARKS = frozenset(("借", _CREDIT, "平", ""))
+
+
+def normalise_signs(reading: TableReading) -> Iterator[CellFinding]:
+    """Drop a ledger's minus where all payments have one, and give one to each deficit marked 贷."""
+    if not is_ledger(reading.schema):
+        return
+    grid, rows, blocks = reading.filled, reading.table.rows, reading.plan.blocks
+    for block in blocks:
+        role = "expense" if block.sides is None else "income"
+        column = next((column for column in block.columns if column.field.role == role), None)
+        if column is None or block.sides == BY_SIGN:
+            continue
+        code, turned = _interpret_signs(grid, rows, block, column)
+        if code:
+            yield reading.reporter.finding(code, None, column.index, under=column.field.name)
+        cells = {(row, column.index): _flip_sign(grid.rows[row][column.index]) for row in turned}
+        if cells:
+            # Red that goes with the minus says no more than the minus did.
+            grid = replace(grid.with_cells(cells), red=frozenset(grid.red) - cells.keys())
+    balances = {
+        (row, column.index): _flip_sign(grid.rows[row][column.index])
+        for block in blocks
+        for column in block.columns
+        if column.field.role == "balance"
+        for row in deficits(grid, rows, block, (*reading.titles, *reading.table.heading.texts))
+    }
+    reading.filled = grid.with_cells(balances)
+
+
+def _interpret_signs(
+    grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
+) -> tuple[str, list[int]]:
+    """Return the code of the finding on a column of payments, and the rows whose sign is to be flipped."""
+    paying = _payment_rows(grid, rows, block)
+    amounts = {row: amount for row in paying if (amount := figure_of(grid.rows[row][column.index]))}
+    negative = [row for row, amount in amounts.items() if amount < 0]
+    if not negative:
+        return "", []
+    cells = {row: grid.rows[row][block.first : block.last + 1] for row in amounts}
+    entries = [row for row in amounts if not total_word(cells[row]) and not closing_word(cells[row])]
+    reversals = {row for row in entries if any(says_reversal(cell.text) for cell in cells[row])}
+    refunds = {row for row in entries if any(_MONEY_BACK.search(cell.text) for cell in cells[row])}
+    ordinary = [row for row in entries if row not in reversals | refunds]
+    if not ordinary or any(amounts[row] > 0 for row in ordinary):
+        return "", []
+    signs = signs_by_balance(grid, rows, block, column, {row: -amounts[row] for row in ordinary})
+    if -1 in signs.values():
+        return "", []  # the balance rises: money did come back
+    if not signs and reversals.intersection(negative):
+        return "sheet-minus-open", []
+    return "sheet-minus-dropped", [*entries, *(row for row in negative if total_word(cells[row]))]
+
+
+def _payment_rows(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterator[int]:
+    """Yield the rows whose figure appears on the side of payments."""
+    side = "expense" if block.sides is None else ""
+    for row in rows:
+        if block.sides == BY_CAPTION:
+            side = caption_side(grid.rows[row]) or side
+        elif block.sides is not None:
+            side = side_in(grid.rows[row][block.sides].text)
+        if side == "expense":
+            yield row
+
+
+def _flip_sign(cell: Cell) -> Cell:
+    is_negative = (figure_of(cell) or 0) < 0
+
+    def turned(text: str) -> str:
+        return text and (_MINUS.sub("", text) if is_negative else f"-{text.strip().lstrip('+＋')}")
+
+    return replace(
+        cell,
+        text=turned(cell.text),
+        exact=cell.exact and turned(cell.exact),
+        number=cell.number and -cell.number,
+        stored=cell.stored and -cell.stored,
+    )
+
+
+def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence[str]) -> list[int]:
+    """Return the rows whose balance lacks its minus; ``texts`` are the table's titles and headings.
+
+    A column of 借 and 贷 may also give each entry's side. Then the balances add up better unchanged.
+    """
+    positions = {column.field.role: column.index for column in block.columns}
+    if not {"income", "expense", "balance"} <= positions.keys():
+        return []
+    figures = ((row, figure_of(grid.rows[row][positions["balance"]])) for row in rows)
+    balances = {row: figure for row, figure in figures if figure is not None}
+    for index in range(block.first, block.last + 1):
+        marks = {row: normalise_label(grid.rows[row][index].text).removesuffix("方") for row in balances}
+        if _CREDIT not in marks.values() or not _MARKS.issuperset(marks.values()):
+            continue
+        net_amounts = {
+            row: (figure_of(cells[positions["income"]]) or Decimal(0))
+            - (figure_of(cells[positions["expense"]]) or 0)
+            for row in rows
+            if not total_word((cells := grid.rows[row])[block.first : block.last + 1])
+        }
+        for above, row in pairwise(balances):
+            marks[row] = marks[row] or marks[above]  # a direction may be written only where it changes
+        negated = {row: -figure for row, figure in balances.items() if figure > 0 and marks[row] == _CREDIT}
+        gain = _count_consistent_balances(balances | negated, net_amounts) - _count_consistent_balances(
+            balances, net_amounts
+        )
+        # The mark beside a balance without an entry can only be that of the balance.
+        is_deficit = gain > 0 or (gain == 0 and any(not net_amounts.get(row) for row in negated))
+        if is_deficit and not _may_be_bank_statement(grid, block, net_amounts, texts):
+            return list(negated)
+    return []
+
+
+def _count_consistent_balances(balances: Mapping[int, Decimal], net_amounts: Mapping[int, Decimal]) -> int:
+    """Return how many balances follow from the one before, read from the top or from the bottom."""
+    counts = []
+    for order in (list(net_amounts), list(net_amounts)[::-1]):
+        count, running = 0, None
+        for row in order:
+            running = None if running is None else running + net_amounts[row]
+            if row in balances:
+                count, running = count + (running == balances[row]), balances[row]
+        counts.append(count)
+    return max(counts)
+
+
+def _may_be_bank_statement(
+    grid: Grid, block: TableBlock, net_amounts: Mapping[int, Decimal], texts: Sequence[str]
+) -> bool:
+    """Return whether 借方 and 贷方 may be the bank's, to which a deposit is a balance in 贷."""
+    columns = {column.field.role: column for column in block.columns}
+    heading = columns["income"].heading
+    if not heading.startswith("借") or side_in(heading):
+        return False
+    summary = columns.get("lead")
+    sides = {row: side_by_verb(grid.rows[row][summary.index].text) for row in net_amounts} if summary else {}
+    votes = sum(
+        1 if (net_amounts[row] > 0) == (side == "income") else -1
+        for row, side in sides.items()
+        if side and net_amounts[row]
+    )
+    return votes < 0 or (votes == 0 and is_bank_export(texts))

@@ -1,0 +1,89 @@
+"""Decides by their sum whether rows indented or numbered 2.1, (1) or ① break down the row above.
+
+A part is a row whose amount is already included in the row above, so it must not be imported again.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.rows.figure_line import FigureLine, Likeness
+
+_SUBITEM_MARK = lazy_regex(
+    r"\s*(?:[①-⒇]|[(（][0-9]{1,2}[)）]|[0-9]{1,2}[)）]|[a-h][.、)）]|[·•]|[-—－]+\s*[^\W0-9])"
+)
+
+
+@frozen
+class NumberedLine:
+    """A line with the texts of its number and its label, as they were typed."""
+
+    line: FigureLine
+    number: str
+    label: str
+    has_indent: bool = False
+
+    @property
+    def is_indented(self) -> bool:
+        """Return whether the label is moved right, by its style or by more than a stray space."""
+        return self.has_indent or self.label.startswith(("  ", "\u3000"))
+
+
+@dataclass(slots=True)
+class _Breakdown:
+    """A line and those below it that are marked as its parts; ``is_subordinate`` for 2.1, 2-1 and indents."""
+
+    whole: NumberedLine
+    parts: list[FigureLine] = field(default_factory=list)
+    is_subordinate: bool = False
+
+
+def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
+    """Hint that sub-items which sum to the line above are parts; a 2-1 that does not stays in doubt."""
+    found: list[_Breakdown] = []
+    for line in lines:
+        is_subordinate = bool(found) and _is_subnumber(line.number, found[-1].whole.number)
+        is_subordinate = is_subordinate or (bool(found) and _is_indented_below(line, found[-1].whole))
+        if is_subordinate or (
+            found and (_SUBITEM_MARK.match(line.number) or _SUBITEM_MARK.match(line.label))
+        ):
+            found[-1].parts.append(line.line)
+            found[-1].is_subordinate |= is_subordinate
+        else:
+            found.append(_Breakdown(line))
+    for breakdown in found:
+        whole, parts = breakdown.whole.line, breakdown.parts
+        # 一、支出 above (1) and (2) is their total, and no entry.
+        is_entry = normalise_label(breakdown.whole.number).isdigit() or bool(whole.day)
+        if not (whole.figure and is_entry):
+            continue
+        is_exact = len(parts) > 1 and sum(part.figure or 0 for part in parts) == whole.figure
+        is_exact = is_exact and all(part.flow * whole.flow >= 0 for part in parts)
+        for part in parts if is_exact or breakdown.is_subordinate else ():
+            part.may_be_entry = not is_exact and part.hint is not Role.PART
+            part.hint, part.likeness = Role.PART, Likeness.NONE
+
+
+def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
+    """Return whether a smaller figure is indented below an entry, with no number or day of its own."""
+    is_independent = (
+        bool(line.number.strip()) or line.line.day not in ("", whole.line.day) or line.line.worded
+    )
+    part, figure = (abs(numbered.line.figure or Decimal(0)) for numbered in (line, whole))
+    is_less = part <= figure and line.line.flow * whole.line.flow >= 0
+    return (
+        line.is_indented and not whole.is_indented and not (is_independent or whole.line.worded) and is_less
+    )
+
+
+def _is_subnumber(number: str, whole: str) -> bool:
+    """Return whether a number is 2.1 or 2-1 below 2; 2.0 is not."""
+    above = normalise_label(whole)
+    return above.isdigit() and re.match(rf"{above}[.-]0*[^0]", normalise_label(number)) is not None

@@ -1,0 +1,158 @@
+"""Treats figures in red as reversals, that is as negative amounts, as Chinese ledgers do."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from itertools import pairwise
+
+from generator._internal.formats.cells.amounts import is_money, read_amount
+from generator._internal.formats.cells.grid import Cell, Grid, Kind
+from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.header_rows import BY_SIGN, MappedColumn, TableBlock
+from generator._internal.tables.rows.row_kinds import closing_word, total_word
+from generator._internal.tables.table_reading import TableReading
+
+# 冲 and 退 alone will not do: 冲洗, 水冲路面, 退耕还林, 退役军人.
+_REVERSAL = lazy_regex("冲[销减回正账帐红转抵多]|红[字冲]|[多错误重]记|记[错重多]")
+_REFUND = lazy_regex("退[回还款费多]|更正|调减|^冲(?![洗水刷锋沟])|^退(?![耕役休伍])")
+
+
+@frozen
+class _Figure:
+    """A figure that is not negative, and the words of its row."""
+
+    row: int
+    amount: Decimal
+    is_red: bool
+    words: tuple[str, ...]
+
+    @property
+    def says_reversal(self) -> bool:
+        return any(map(_REVERSAL.search, self.words))
+
+    @property
+    def says_refund(self) -> bool:
+        return any(map(_REFUND.search, self.words))
+
+
+def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
+    """Make red reversals negative, and yield a finding wherever a sign is in doubt."""
+    changed: dict[tuple[int, int], Cell] = {}
+    for block in reading.plan.blocks:
+        for column in block.columns:
+            if not is_money(column.field) or column.field.role == "balance":
+                continue
+            for row, code in _sign_findings(reading.filled, reading.table.rows, block, column):
+                yield reading.reporter.finding(code, row, column.index, under=column.field.name)
+                if code == "sheet-red-negative":
+                    changed[row, column.index] = _negated(reading.filled.rows[row][column.index])
+    reading.filled = reading.filled.with_cells(changed)
+
+
+def _sign_findings(
+    grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
+) -> Iterator[tuple[int, str]]:
+    """Yield the row and the finding's code of each figure that is red, or is called a reversal."""
+    is_ledger = column.field.role in ("income", "expense")
+    if not is_ledger and not any((row, column.index) in grid.red for row in rows):
+        return
+    amounts = {row: amount for row in rows if (amount := figure_of(grid.rows[row][column.index]))}
+    texts = [mapped.index for mapped in block.columns if mapped.field.type == "string"]
+    figures = [
+        _Figure(row, amount, (row, column.index) in grid.red, tuple(grid.rows[row][at].text for at in texts))
+        for row, amount in amounts.items()
+        if amount > 0
+    ]
+    if not any(figure.is_red or figure.says_reversal for figure in figures):
+        return
+    totals = {row for row in amounts if _is_total(grid.rows[row][block.first : block.last + 1])}
+    figures = [figure for figure in figures if figure.row not in totals]
+    red_rows = _distinctly_red_rows(grid, block, figures)
+    signs = _signs_by_totals(amounts, totals, red_rows) | signs_by_balance(grid, rows, block, column, amounts)
+    # In a column of signed amounts a minus would move the entry to the other side.
+    may_be_negative = Decimal(column.field.constraints.get("minimum", -1)) < 0 and block.sides != BY_SIGN
+    for figure in figures:
+        sign = signs.get(figure.row)
+        if figure.row not in red_rows:
+            if is_ledger and figure.says_reversal:
+                yield figure.row, "sheet-reversal-positive"
+        elif may_be_negative and (sign == -1 or (not sign and (figure.says_reversal or figure.says_refund))):
+            yield figure.row, "sheet-red-negative"
+        elif sign != 1 or figure.says_reversal:
+            yield figure.row, "sheet-red-figure"
+
+
+def _distinctly_red_rows(grid: Grid, block: TableBlock, figures: Sequence[_Figure]) -> set[int]:
+    """Return the rows whose red sets them apart; where all figures of a side are red, it is only a colour."""
+    by_side: dict[str, list[_Figure]] = defaultdict(list)
+    for figure in figures:
+        is_marked = block.sides is not None and block.sides >= 0
+        by_side[grid.rows[figure.row][block.sides or 0].text if is_marked else ""].append(figure)
+    red_rows = set()
+    for side in by_side.values():
+        red = [figure for figure in side if figure.is_red]
+        is_colour = len(red) == len(side) > 1 and not all(figure.says_reversal for figure in red)
+        red_rows |= set() if is_colour else {figure.row for figure in red}
+    return red_rows
+
+
+def _signs_by_totals(amounts: Mapping[int, Decimal], totals: set[int], red_rows: set[int]) -> dict[int, int]:
+    """Return the sign that a total of the column gives to all its red figures."""
+    plain = sum(amount for row, amount in amounts.items() if row not in totals)
+    signed = plain - 2 * sum(amounts[row] for row in red_rows)
+    stated = {amounts[row] for row in totals}
+    if (plain in stated) == (signed in stated):
+        return {}
+    return dict.fromkeys(red_rows, 1 if plain in stated else -1)
+
+
+def signs_by_balance(
+    grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn, amounts: Mapping[int, Decimal]
+) -> dict[int, int]:
+    """Return the sign with which each figure enters the running balance, oldest or newest row first."""
+    balance = next((mapped.index for mapped in block.columns if mapped.field.role == "balance"), None)
+    if balance is None or block.sides is not None or column.field.role not in ("income", "expense"):
+        return {}
+    stated = [(row, amount) for row in rows if (amount := figure_of(grid.rows[row][balance])) is not None]
+    direction = 1 if column.field.role == "income" else -1
+    candidates = [
+        {
+            row: direction if now - before == amounts[row] else -direction
+            for (_row, before), (row, now) in pairwise(order)
+            if row in amounts and abs(now - before) == amounts[row]
+        }
+        for order in (stated, stated[::-1])
+    ]
+    return max(candidates, key=len)
+
+
+def _is_total(cells: Sequence[Cell]) -> bool:
+    return bool(total_word(cells) or closing_word(cells))
+
+
+def says_reversal(text: str) -> bool:
+    """Return whether a text calls its entry a reversal."""
+    return _REVERSAL.search(text) is not None
+
+
+def figure_of(cell: Cell) -> Decimal | None:
+    """Return the figure in a cell, also where it is written as text."""
+    if cell.kind is not Kind.TEXT:
+        return cell.number
+    amount = read_amount(cell.exact or cell.text)
+    return None if amount is None else amount.number
+
+
+def _negated(cell: Cell) -> Cell:
+    return replace(
+        cell,
+        text=f"-{cell.text.strip().lstrip('+＋')}",
+        exact=cell.exact and f"-{cell.exact}",
+        number=cell.number and -cell.number,
+        stored=cell.stored and -cell.stored,
+    )

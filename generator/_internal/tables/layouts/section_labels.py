@@ -1,0 +1,219 @@
+"""Copies the value in a section heading (一、库存现金, a village's name) to the rows below it.
+
+``draft`` is the column mapping in progress. An outline is a section's numeral: 一、 or (一). The two sides
+are claims (债权, receivables) and debts (债务, payables).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from generator._internal.formats.cells.grid import BLANK, Grid, column_name, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.messages import _
+from generator._internal.model.frozen import frozen
+from generator._internal.model.item import TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.answers import Answers
+from generator._internal.tables.columns.column_contents import figure_in, take_turns
+from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
+from generator._internal.tables.rows.row_kinds import total_word
+
+_OUTLINE = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
+_AFFIXES = lazy_regex(
+    r"^[0-9]{1,2}[、.]|^(?:农村|城市|城镇)|(?:类|部分|情况|明细|日记账|账户?|对象|人员|名单|户|资产|[小合]计)*:?$"
+)
+# Which kind of claim or debt it is, such a label does not say.
+SIDES = {"债权": "其他债权", "债务": "其他债务"}
+_WHO_OWES = lazy_regex(
+    "(?:期末)?(?:(债权|应收|(?:别人|他人|外面)?欠(?:本?村里?|集体))|债务|应付|(?:本?村里?|集体)欠(?:别人|他人|外面)?)"
+    "(?:账?款|的|情况|明细)?(?:期末)?(?:[金余]额)?"
+)
+VILLAGE = ""
+
+
+@frozen
+class _SectionLabel:
+    """A row of one text: the column (or VILLAGE) and the value that it names, if any, and its sums."""
+
+    row: int
+    outline: str
+    name: str | None
+    value: str
+    figures: Mapping[int, Decimal]
+
+
+def read_sections(draft: BlockDraft) -> frozenset[int]:
+    """Note in the plan what each label says of the rows below; return the labels that have no sums."""
+    rows = [*draft.table.title_rows[-1:], *draft.table.rows]
+    labels = {row: label for row in rows if (label := _label_in(draft, row))}
+    if not any(label.name is not None and label.row in draft.table.rows for label in labels.values()):
+        return frozenset()
+    captions, has_leading_totals = set(), False
+    for label in labels.values():
+        below = _rows_below(draft, label, labels)
+        # With equal sums in each section, a total below its rows would fit the next section as well.
+        is_trailing_total = (
+            bool(label.figures)
+            and not (label.outline or has_leading_totals)
+            and label.row > _first_entry(draft)
+        )
+        if label.name is None or is_trailing_total or not _is_section_heading(draft, label, below):
+            continue
+        has_leading_totals |= bool(label.figures)
+        for row in below:
+            if label.name == VILLAGE:
+                draft.plan.villages[row] = label.value
+            else:
+                draft.plan.label_values.setdefault((row, draft.first), {})[label.name] = label.value
+        if not label.figures and label.row in draft.table.rows:
+            captions.add(label.row)
+            _join_outline(draft, label.row)
+    return frozenset(captions)
+
+
+def join_sides(draft: BlockDraft) -> None:
+    """Read 债权金额 beside 债务金额 as one column; which of them is filled gives a row's kind.
+
+    So does 债权 or 债务 above the headings of one of two tables side by side.
+    """
+    kind, amount_field = (
+        draft.vocabulary.schema.name_of("category"),
+        draft.vocabulary.schema.name_of("closing"),
+    )
+    uppers = (*(label.upper for label in draft.labels), *map(normalise_label, draft.above[:1]))
+    above = {word for text in uppers if (word := _side_of(text))}
+    if kind is not None and amount_field is not None and len(above) == 1:
+        for row in draft.cells.entries:
+            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = min(above)
+    headed = [label for label in draft.unplaced if _side_of(label.text)]
+    if (
+        kind is not None
+        and amount_field is not None
+        and len(headed) + len(draft.labels_of(amount_field)) == 2
+    ):
+        for label in headed:
+            draft.take(label, draft.vocabulary.schema.field_named(amount_field))
+    labels = draft.labels_of(amount_field)
+    sides = [word for label in labels if (word := _side_of(label.upper) or _side_of(label.lower))]
+    mapped = [column for column in draft.columns if column.field.name == amount_field]
+    if kind is None or len(labels) != 2 or sorted(sides) != sorted(SIDES.values()):
+        return
+    if not take_turns(draft.grid, draft.cells.entries, mapped) or mapped[0].factor != mapped[1].factor:
+        return
+    first, second = labels
+    for row in draft.table.rows:
+        left, other = (draft.grid.rows[row][label.column] for label in labels)
+        figures = [figure for cell in (left, other) if (figure := figure_in(cell)) is not None]
+        if len(figures) == 2:
+            draft.plan.cells[row, first.column] = text_cell(f"{sum(figures):f}")
+        elif left.is_blank and not other.is_blank:
+            draft.plan.cells[row, first.column] = other
+        if row in draft.cells.entries and left.is_blank != other.is_blank:
+            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[left.is_blank]
+    draft.leave(second, _("和 {letters} 列合成一列读了").format(letters=column_name(first.column)))
+
+
+def _side_of(text: str) -> str:
+    """Return the general kind for a heading that says who owes: 债权金额, 应付, 别人欠村里的."""
+    match = _WHO_OWES.fullmatch(without_brackets(text)[0])
+    return "" if match is None else SIDES["债权" if match[1] else "债务"]
+
+
+def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
+    """Return a widened grid whose empty cells hold the values that labels give their rows."""
+    blocks = {block.first: block for block in plan.blocks}
+    cells = {
+        (row, column.index): text_cell(value)
+        for (row, first), values in plan.label_values.items()
+        for name, value in values.items()
+        if (column := blocks[first].column_of(name)) and grid.rows[row][column.index].is_blank
+    }
+    return grid.with_cells(cells) if cells else grid
+
+
+def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
+    cells = draft.grid.rows[row]
+    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
+    if not filled or (draft.vocabulary.sides and len(filled) > 2) or cells[filled[0]].number is not None:
+        return None
+    figures = {index: figure for index in filled if (figure := figure_in(cells[index])) is not None}
+    texts = [normalise_label(cells[index].text) for index in filled if index not in figures]
+    outline = match[0] if texts and (match := _OUTLINE.match(texts[0])) else ""
+    if filled[0] in figures or len(texts) > 1 + (texts[0] == outline):
+        return None
+    words = without_brackets("".join(texts).removeprefix(outline))[0]
+    name, value = named_by(
+        words, draft.vocabulary.schema, draft.answers, is_ledger=bool(draft.vocabulary.sides)
+    )
+    if name == VILLAGE and figures and not draft.is_of_payments:
+        return None  # in a register, another village may be the other party
+    if name is None and not outline:
+        return None
+    # 低保小计 below its rows is a total like any other.
+    if total_word([text_cell(words)]) and not outline and not figures:
+        return None
+    rank = "(一)" if outline.startswith("(") else "一" if outline else ""
+    return _SectionLabel(row, rank, name, value, figures)
+
+
+def named_by(words: str, schema: TableSchema, answers: Answers, *, is_ledger: bool) -> tuple[str | None, str]:
+    """Return the one column (or VILLAGE) of which a label names a value, with that value."""
+    found = []
+    for column in schema.fields:
+        allowed = column.constraints.get("enum", ())
+        if column.role not in (("account", "entity") if is_ledger else ("category", "entity")):
+            continue
+        for text in (words, _AFFIXES.sub("", words)):
+            word = text if text in allowed else answers.spellings.get((column.name, text))
+            if (word := word or SIDES.get(text, "")) in allowed:
+                found.append((column.name, word))
+                break
+    if len(found) == 1:
+        return found[0]
+    directory, text = answers.directory, _AFFIXES.sub("", words)
+    if directory is None or is_ledger or not text.endswith(("村", "社区")):
+        return None, ""
+    is_village = directory.villages_called(text) or directory.is_like_village(text)
+    return (VILLAGE, text) if is_village else (None, "")
+
+
+def _rows_below(draft: BlockDraft, label: _SectionLabel, labels: Mapping[int, _SectionLabel]) -> list[int]:
+    """Return the rows with figures from a label down to the next of its kind or rank, but for totals."""
+    below = []
+    for row in draft.table.rows:
+        if row <= label.row:
+            continue
+        if (other := labels.get(row)) is not None:
+            is_same = other.name == label.name and (not other.figures or bool(label.figures or other.outline))
+            if is_same or (other.outline and other.outline == label.outline):
+                break
+            if not other.figures:
+                continue
+        cells = draft.grid.rows[row][draft.first : draft.last + 1]
+        has_several = sum(not cell.is_blank for cell in cells) > 1
+        if has_several and not total_word(cells) and any(figure_in(cell) is not None for cell in cells):
+            below.append(row)
+    return below
+
+
+def _first_entry(draft: BlockDraft) -> int:
+    return min(draft.cells.entries, default=0)
+
+
+def _is_section_heading(draft: BlockDraft, label: _SectionLabel, below: Sequence[int]) -> bool:
+    """Return whether a label stands over rows; with figures and no numeral, they must be their sums."""
+    if not below or not label.figures or label.outline:
+        return bool(below)
+    return all(
+        sum(figure_in(draft.grid.rows[row][index]) or 0 for row in below) == figure
+        for index, figure in label.figures.items()
+    )
+
+
+def _join_outline(draft: BlockDraft, row: int) -> None:
+    """Make one cell of 一 beside 债权, which would else be read as an entry."""
+    cells = draft.grid.rows[row]
+    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
+    draft.plan.cells |= {(row, index): BLANK for index in filled[:-1]}

@@ -1,0 +1,162 @@
+"""Finds the unit of a table's money wherever the sheet states it: in a title, a note, a remark or a name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import Grid, Kind
+from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.formats.cells.units import stated_factors, unit_called
+from generator._internal.model.frozen import frozen
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.header_rows import MappedColumn
+from generator._internal.tables.heading.split_tables import SheetTable
+
+# A row with more cells than this is an entry, and a unit in it speaks for that entry alone.
+_NOTE_CELLS = 2
+# Figures more than so many times those headed 万元 are in 元.
+_SMALL = 100
+_TEN_THOUSANDS = lazy_regex(r"([0-9]+(?:\.[0-9]+)?)万")
+
+
+@frozen
+class SheetUnit:
+    """The factor of a table's money, the rows that only state it, and its name unless it is 元."""
+
+    factor: Decimal = Decimal(1)
+    rows: frozenset[int] = frozenset()
+    name: str = ""
+
+
+@frozen
+class _Mention:
+    row: int | None
+    column: int | None
+    text: str
+    factor: Decimal
+
+
+def settle_unit(
+    grid: Grid,
+    neighbours: Sequence[SheetTable],
+    table: SheetTable,
+    plan: ColumnPlan,
+    reporter: FindingFactory,
+    names: Sequence[str] = (),
+) -> SheetUnit:
+    """Return the unit of ``table``, beside its ``neighbours``; report units that contradict each other.
+
+    A text that names a column gives that column its unit. A table that states none takes the sheet's.
+    The ``names`` of sheet, file and folders must agree with it.
+    """
+    money = [
+        c
+        for block in plan.blocks
+        for c in block.columns
+        if c.field.unit == "元" and c.index not in plan.added
+    ]
+    mentions = list(_mentions(grid, [*table.title_rows, *table.rows]))
+    in_entries = [
+        mention for mention in mentions if mention.row in table.rows and _is_entry(grid, mention.row)
+    ]
+    stated = [mention for mention in mentions if mention not in in_entries]
+    others = [row for other in neighbours for row in (*other.title_rows, *other.rows)]
+    general = [mention for mention in stated if not _apply_to_named_columns(mention, money, plan)]
+    general = (
+        general or [mention for mention in _mentions(grid, others) if not _is_entry(grid, mention.row)][:1]
+    )
+    general += [_Mention(None, None, text, found) for text in names for found in stated_factors(text)]
+    factor = general[0].factor if general else Decimal(1)
+    unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
+    factors = {column.factor or factor for column in money}
+    clashing = [mention for mention in general if mention.factor != factor and unbound]
+    clashing += _named_in_entries(grid, table.rows, money) if factors == {1} else ()
+    for doubtful in [
+        *clashing,
+        *(mention for mention in in_entries if money and mention.factor not in factors),
+    ]:
+        message_args = {"unit": unit_called(doubtful.factor), "other": unit_called(factor)}
+        plan.findings.append(
+            reporter.finding("sheet-units-differ", doubtful.row, doubtful.column, **message_args)
+        )
+    plan.findings += _beside_ten_thousands(grid, table, plan, reporter) if not general else ()
+    rows = frozenset(mention.row for mention in stated if mention.row is not None)
+    return SheetUnit(factor, rows, unit_called(factor) if factor != 1 and unbound else "")
+
+
+def _beside_ten_thousands(
+    grid: Grid, table: SheetTable, plan: ColumnPlan, reporter: FindingFactory
+) -> Iterator[CellFinding]:
+    """Ask about each column of money without a unit whose figures are as small as those headed 万元."""
+    sheet_columns = [
+        column for block in plan.blocks for column in block.columns if column.index not in plan.added
+    ]
+    money = [
+        column for column in sheet_columns if column.field.unit == "元" and column.field.role != "standard"
+    ]
+    headed = [column for column in money if column.factor not in (None, 1)]
+    # A ledger's own balances would not add up in the wrong unit.
+    if not headed or {"income", "expense", "balance"} <= {column.field.role for column in sheet_columns}:
+        return
+
+    def largest(column: MappedColumn) -> Decimal:
+        amounts = (read_amount(grid.rows[row][column.index].text) for row in table.rows)
+        return max(
+            (abs(found.number) for found in amounts if found and not found.has_unit), default=Decimal(0)
+        )
+
+    limit = _SMALL * max(map(largest, headed))
+    for column in money:
+        if column.factor is None and "元" not in column.heading and 0 < largest(column) < limit:
+            message_args = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
+            row = table.heading.row + table.heading.depth - 1
+            yield reporter.finding("sheet-unit-open", row, column.index, **message_args)
+
+
+def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
+    for row in rows:
+        label = ""
+        for column, cell in enumerate(grid.rows[row]):
+            if cell.kind is Kind.TEXT:
+                # 单位： and its unit may appear in two cells.
+                text = label + cell.text
+                if "元" in text or "万" in text:
+                    yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))
+                label = cell.text if cell.text.rstrip(":： ").endswith("单位") else ""
+
+
+def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedColumn]) -> Iterator[_Mention]:
+    """Yield each text that gives its row's own figure in 万元: 收征地款32.5万元 beside 32.5."""
+    for row in rows:
+        for column, cell in enumerate(grid.rows[row]):
+            named = _TEN_THOUSANDS.findall(cell.text) if "万" in cell.text else ()
+            if any(
+                Decimal(figure) == grid.rows[row][column.index].number for figure in named for column in money
+            ):
+                yield _Mention(row, column, cell.text, Decimal(10_000))
+
+
+def _is_entry(grid: Grid, row: int | None) -> bool:
+    if row is None:
+        return False
+    filled = [cell for cell in grid.rows[row] if not cell.is_blank]
+    return len(filled) > _NOTE_CELLS and any(cell.text[:1].isdigit() for cell in filled)
+
+
+def _apply_to_named_columns(mention: _Mention, money: Sequence[MappedColumn], plan: ColumnPlan) -> bool:
+    """Give the unit to the columns that its text names; False if it names none, or all."""
+    words = normalise_label(mention.text).replace("金额单位", "")
+    named = [column for column in money if without_brackets(column.heading)[0] in words]
+    if not named or len(named) == len(money) or len(stated_factors(mention.text)) > 1:
+        return False
+    for number, block in enumerate(plan.blocks):
+        columns = (
+            replace(c, factor=mention.factor) if c in named and c.factor is None else c for c in block.columns
+        )
+        plan.blocks[number] = replace(block, columns=tuple(columns))
+    return True

@@ -1,0 +1,111 @@
+"""Completes short dates (10.9, 10/12, 20日) where the table's period allows only one meaning."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from generator._internal.formats.cells.date_parser import STOPS, read_day
+from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.period import Period
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.header_rows import MappedColumn, TableBlock
+from generator._internal.tables.table_reading import TableReading
+
+_MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
+# 26.10.9 and, as spreadsheets set to English write it, 10/9/2026.
+_SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
+_TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
+_DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
+
+
+def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
+    """Complete the dates that have one meaning in the table's time; warn where 9.3 became the 30th."""
+    if (span := reading.span) is None:
+        return
+    days = list(whole_days(reading.filled, reading.table.rows, reading.plan.blocks, span))
+    reading.filled = reading.filled.with_cells({(row, c.index): day_cell(day) for row, c, day, _text in days})
+    for row, column, day, text in days:
+        if text:
+            facts = {"value": text, "month": day.month, "day": day.day, "other": str(day.day // 10)}
+            yield reading.reporter.finding(
+                "sheet-day-guessed", row, column.index, under=column.field.name, **facts
+            )
+
+
+def whole_days(
+    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], span: tuple[date, date]
+) -> Iterator[tuple[int, MappedColumn, date, str]]:
+    """Yield the row, column and day of each short date, with its text if that needed a zero."""
+    for column in (column for block in blocks for column in block.columns if column.field.role == "date"):
+        index = column.index
+        cells = [grid.rows[row][index] for row in rows]
+        has_zeros = any(cell.kind is Kind.TEXT and _TRAILING_ZERO_DAY.fullmatch(cell.text) for cell in cells)
+        options = [dict(_candidate_days(cell, span, has_zeros=has_zeros)) for cell in cells]
+        for row, day, option in zip(rows, _choose_days([*map(list, options)], span), options, strict=True):
+            if day is not None and grid.rows[row][index].day is None:
+                yield row, column, day, option[day]
+
+
+def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> Iterator[tuple[date, str]]:
+    """Yield the days within ``span`` that a cell may mean, each with its text if it needs a zero.
+
+    ``has_zeros`` if its column has kept a 10.20.
+    """
+    if cell.day is not None:
+        yield cell.day, ""
+        return
+    text = normalise_label(cell.text).rstrip(STOPS)
+    if cell.kind not in (Kind.TEXT, Kind.NUMBER) or not text:
+        return
+    parts = _MONTH_AND_DAY.fullmatch(text)
+    found: list[tuple[int, int, int]] = []
+    with_zero: list[tuple[int, int, int]] = []
+    year, years = span[0].year, range(span[0].year, span[1].year + 1)
+    if with_year := _SHORT_YEAR.fullmatch(text):
+        first, second, third = (int(with_year[group]) for group in (1, 3, 4))
+        found = [
+            (first + 2000, second, third),
+            (third % 2000 + 2000, first, second),
+            (third % 2000 + 2000, second, first),
+        ]
+    elif parts is not None:
+        found = [(year, int(parts[1]), int(parts[3])) for year in years]
+        if parts[2] == "." and parts[3] in ("1", "2", "3") and not (has_zeros and cell.kind is Kind.TEXT):
+            # A spreadsheet that took 10.20 for a number shows 10.2.
+            with_zero = [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
+    elif (day_only := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
+        found = [(year, span[0].month, int(day_only[1]))]
+    elif cell.kind is Kind.TEXT:
+        try:
+            days = dict.fromkeys(read_day(cell.text, year) for year in years)
+        except ValueError:
+            return
+        yield from ((day, "") for day in days if len(days) == 1 or span[0] <= day <= span[1])
+    for numbers in dict.fromkeys(found + with_zero):
+        try:
+            day = date(*numbers)
+        except ValueError:
+            continue
+        if span[0] <= day <= span[1]:
+            yield day, text if numbers in with_zero else ""
+
+
+def _choose_days(options: Sequence[Sequence[date]], span: tuple[date, date]) -> list[date | None]:
+    """Return the one day that each row can mean, None for none and several; days of a ledger ascend."""
+    certain = [candidates[0] for candidates in options if len(candidates) == 1]
+    if certain != sorted(certain):
+        return [candidates[0] if len(candidates) == 1 else None for candidates in options]
+    remaining = [list(candidates) for candidates in options]
+    low, high = span
+    for days in remaining:
+        if len(days) > 1:
+            days[:] = [day for day in days if day >= low] or days
+        low = max(low, min(days, default=low))
+    for days in reversed(remaining):
+        if len(days) > 1:
+            days[:] = [day for day in days if day <= high] or days
+        high = min(high, max(days, default=high))
+    return [days[0] if len(days) == 1 else None for days in remaining]

@@ -1,0 +1,68 @@
+"""Reads one table of a sheet into records, or into questions. It sees no county, disk or clock.
+
+A committed file is read as an import with no answers: a question is an error there, and a prompt at the desk.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.cell_parser import ParseOptions
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.tables.answers import Answers, TableTime
+from generator._internal.tables.cell_findings import FindingFactory
+from generator._internal.tables.columns.added_columns import widened
+from generator._internal.tables.columns.map_columns import Adviser, plan_columns
+from generator._internal.tables.heading.split_tables import SheetTable, is_export
+from generator._internal.tables.layouts.ditto_marks import without_ditto_marks
+from generator._internal.tables.layouts.minus_payments import normalise_signs
+from generator._internal.tables.layouts.red_figures import read_red_figures
+from generator._internal.tables.layouts.section_labels import with_label_values
+from generator._internal.tables.layouts.sheet_units import settle_unit
+from generator._internal.tables.layouts.short_days import complete_dates
+from generator._internal.tables.rows.sheet_reader import read_rows_of
+from generator._internal.tables.table_reading import TableReading
+
+# Each takes a TableReading, turns a layout into plain cells, and yields its findings.
+CELL_STEPS = (complete_dates, normalise_signs, read_red_figures)
+
+
+def read_table(
+    grid: Grid,
+    table: SheetTable,
+    vocabulary: Vocabulary,
+    time: TableTime,
+    answers: Answers,
+    reporter: FindingFactory,
+    adviser: Adviser,
+    neighbours: Sequence[SheetTable] = (),
+) -> TableReading:
+    """Return the reading of ``table`` under the schema of ``vocabulary``; ``neighbours`` share its sheet."""
+    schema, titles = vocabulary.schema, answers.titles or table.titles
+    span = (time.period.start, time.period.end) if time.period else time.span
+    plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
+    constants = adviser.constants(plan)
+    table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
+    unit = settle_unit(grid, neighbours, table, plan, reporter, answers.names)
+    options = ParseOptions(
+        factor=unit.factor,
+        year=time.year,
+        first_day=time.period.start if time.period else None,
+        counts_from_1904=grid.counts_from_1904,
+        keeps_plain=is_export(grid, table, schema),
+        spellings=answers.spellings,
+        suggested=answers.suggested,
+    )
+    filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
+    filled = without_ditto_marks(filled, table.rows, plan.blocks)
+    reading = TableReading(
+        grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit
+    )
+    for cell_step in CELL_STEPS:
+        plan.findings += cell_step(reading)
+    reading.rows = read_rows_of(
+        reading.filled, table, plan, schema, options, constants, reporter, answers, unit.rows
+    )
+    return reading

@@ -1,0 +1,286 @@
+"""Builds a ``FigureLine`` for each row: its amounts, and the evidence that it is a data row.
+
+An entry is a data row; a block is one of several side-by-side tables. A row's marks are the cells that
+entries usually fill: row number, date, voucher number, group, details. The role ``lead`` is a row's main
+text, and a ledger's sides are income and expense.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from generator._internal.formats.cells.cell_parser import read_cell
+from generator._internal.formats.cells.grid import Kind, column_name
+from generator._internal.formats.cells.header_names import is_serial, side_in
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role, sounds_like_payment
+from generator._internal.model.surnames import SURNAMES
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.heading.header_rows import BY_CAPTION, TableBlock
+from generator._internal.tables.layouts.group_names import is_place_name
+from generator._internal.tables.layouts.numbered_parts import NumberedLine, mark_numbered_parts
+from generator._internal.tables.rows.figure_line import (
+    GROSS,
+    NET,
+    Amounts,
+    FigureLine,
+    Likeness,
+    TableFacts,
+)
+from generator._internal.tables.rows.row_kinds import (
+    RowKind,
+    closing_word,
+    is_carried,
+    total_word,
+)
+from generator._internal.tables.rows.row_records import ReadContext, Record, opening_category
+from generator._internal.tables.schema_roles import account_columns, added_up, ledger_sides, money_names
+
+_ZERO = Decimal(0)
+_HALF_CENT = Decimal("0.005")
+_REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
+_NUMBERING = lazy_regex("[0-9A-Za-z甲乙丙丁戊己庚辛壬癸]+$")
+_LONGEST_NAME = 4
+
+
+@dataclass(slots=True)
+class SheetRow:
+    """One row of one block: its kind by words, its line of figures, and its record if it is an entry."""
+
+    row: int
+    block: int
+    kind: RowKind
+    record: Record | None = None
+    problems: tuple[CellFinding, ...] = ()
+    line: FigureLine | None = None
+
+
+def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Decimal | None) -> TableFacts:
+    """Return what the search for a table's structure must know besides its lines."""
+    schema, fields = context.schema, added_up(context.schema)
+    is_searched = any(column.unit in ("元", "亩") for column in fields) and not context.options.keeps_plain
+    return TableFacts(
+        names=tuple(column.name for column in fields),
+        money=money_names(schema),
+        sides=ledger_sides(schema),
+        opening=opening,
+        closings=tuple(closings),
+        is_searched=is_searched and not schema.rows.has_sums,
+    )
+
+
+def total_readings(
+    label: str, amounts: Amounts, sides: tuple[str, str] | None, *, side: str = "", is_mixed: bool = False
+) -> tuple[Amounts, ...]:
+    """Return what a row would state as a total. A ledger's lone figure may be of either side, or of both."""
+    filled = [amount for amount in amounts.values() if amount]
+    if sides is None or len(filled) != 1:
+        return (amounts,) if amounts else ()
+    figure, by_side = filled[0], dict(zip(("income", "expense"), sides, strict=True))
+    if named := side_in(label):
+        return ({by_side[named]: abs(figure)}, {by_side[named]: figure})
+    if len(amounts) > 1:
+        return (amounts,)
+    candidates = [{by_side[side]: figure}] if side else [amounts]
+    if is_mixed and not side:
+        candidates += [*({name: abs(figure)} for name in sides), {NET: -figure}]
+    return (*candidates, {NET: figure}, {GROSS: figure})
+
+
+class LineMaker:
+    """Makes the lines of one block, top to bottom."""
+
+    def __init__(self, context: ReadContext, block: TableBlock) -> None:
+        self._context, self._block, schema = context, block, context.schema
+        self._sides, self._series = ledger_sides(schema), account_columns(schema)
+        columns = [column for column in block.columns if column.index not in context.added]
+        self._index_by_field = {column.field.name: column.index for column in reversed(columns)}
+        constant = context.constants.keys() - self._index_by_field.keys()
+        self._names = [column.name for column in added_up(schema) if column.name not in constant]
+        self._role = {
+            role: schema.name_of(role) or ""
+            for role in ("date", "voucher", "category", "group", "person", "lead", "balance")
+        }
+        self._label_field = (
+            self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
+        )
+        self._details = [
+            column.field.name
+            for column in columns
+            if not (
+                column.field.is_numeric or is_serial(column.field) or column.field.name == self._label_field
+            )
+            and column.field.role not in ("group", "measure", "entity")
+            and column.field.name not in ("备注", "说明")
+        ]
+        self._keywords = [word for word, _side in schema.rows.keywords]
+        self._month = context.options.first_day.month if context.options.first_day else None
+        self._group = ""
+        self._marks: list[tuple[FigureLine, dict[str, bool]]] = []
+
+    def line(self, record: Record, kind: RowKind, section: int) -> FigureLine:
+        """Return the line of a row that was parsed as ``record``; ``section`` counts the captions above."""
+        cells, row = record.cells, self._context.grid.rows[record.row]
+        label = normalise_label(cells.get(self._label_field, ""))
+        has_label = bool(label) or self._label_field not in self._index_by_field
+        label = label or self._first_text(record.row)
+        amounts = {name: Decimal(cells[name]) for name in self._names if cells[name]}
+        amounts = amounts or self._amount_without_side(record.row)
+        main = next((name for name, amount in amounts.items() if amount), next(iter(amounts), ""))
+        balance = cells.get(self._role["balance"], "") if self._sides else ""
+        positions = self._index_by_field
+        column = positions.get(
+            main or self._role["balance"], positions.get(self._names[0], 0) if self._names else 0
+        )
+        is_part = any(proposed_role(normalise_label(cells[name])) is Role.PART for name in self._details)
+        hint = Role.PART if is_part and not self._sides else self._hint(label)
+        self._group = cells.get(self._role["group"], "") or self._group
+        side = (
+            self._context.captions[-1] if self._block.sides == BY_CAPTION and self._context.captions else ""
+        )
+        is_mixed = self._block.sides is not None
+        line = FigureLine(
+            record.row,
+            record.block,
+            column,
+            label,
+            amounts,
+            total_readings(label, amounts, self._sides, side=side, is_mixed=is_mixed),
+            figure=amounts.get(main),
+            flow=amounts.get(self._sides[0], _ZERO) - amounts.get(self._sides[1], _ZERO)
+            if self._sides
+            else _ZERO,
+            balance=Decimal(balance) if balance else None,
+            series=tuple(cells[name] for name in self._series),
+            day=cells.get(self._role["date"], ""),
+            section=(record.village, self._group, str(section)),
+            worded=self._role_from_words(record, kind, label),
+            hint=hint,
+            likeness=self._likeness(cells, label, is_worded=hint is None and has_label),
+            slack=_HALF_CENT if row[column].is_rounded else _ZERO,
+            voucher=cells.get(self._role["voucher"], "") if self._role["voucher"] in positions else "",
+        )
+        is_place = bool(self._role["person"]) and is_place_name(label)
+        line.is_summary = not has_label or is_place or self._sums_its_column(record.row, column)
+        self._marks.append((line, self._marks_of(record)))
+        return line
+
+    def finish(self) -> None:
+        """Note which lines lack the marks that the block's entries have."""
+        entries = [marks for line, marks in self._marks if line.worded is None]
+        common_marks = {name for marks in entries for name, is_there in marks.items() if is_there}
+        is_numbered = bool(common_marks & {"serial", "date"})
+        for name in common_marks & {"group", "details"}:
+            if 2 * sum(marks[name] for marks in entries) < len(entries):
+                common_marks.discard(name)
+        # 农户1, 农户2 and 农户3 are of one kind, whatever the word.
+        stems = Counter(_NUMBERING.sub("", label) for label in {line.label for line, _marks in self._marks})
+        mark_numbered_parts([self._to_numbered_line(line) for line, _marks in self._marks])
+        for line, marks in self._marks:
+            if (
+                not (line.likeness or line.hint or line.is_summary)
+                and stems[_NUMBERING.sub("", line.label)] > 2
+            ):
+                line.likeness = Likeness.WORDS
+            missing = {name for name in common_marks if not marks[name]}
+            line.lacks_mark = bool(missing)
+            line.is_bare = bool(missing & {"serial", "date"}) or (not is_numbered and "details" in missing)
+            if not self._sides and (line.hint is Role.PART or "serial" in missing):
+                # The parts and sums of a register repeat the kind and the place of its entries.
+                line.likeness = min(line.likeness, Likeness.WORDS)
+            if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
+                line.likeness = Likeness.CELLS
+
+    def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
+        cells, lead = self._context.grid.rows[line.row], self._index_by_field.get(self._label_field)
+        number = cells[self._block.serials[0]].text if self._block.serials else ""
+        label = "" if lead is None else cells[lead].text
+        return NumberedLine(line, number, label, (line.row, lead) in self._context.grid.indented)
+
+    def _marks_of(self, record: Record) -> dict[str, bool]:
+        cells, row = record.cells, self._context.grid.rows[record.row]
+        return {
+            "serial": any(_has_digit(row[index].text) for index in self._block.serials),
+            "date": bool(self._sides and cells.get(self._role["date"]) and self._has_days),
+            "voucher": _has_digit(cells.get(self._role["voucher"], "")),
+            "group": bool(cells.get(self._role["group"])),
+            "details": not self._sides and any(cells[name] for name in self._details),
+        }
+
+    @property
+    def _has_days(self) -> bool:
+        return self._role["date"] in self._index_by_field or self._block.split_date is not None
+
+    def _first_text(self, row: int) -> str:
+        cells = self._context.grid.rows[row][self._block.first : self._block.last + 1]
+        texts = (normalise_label(cell.text) for cell in cells if cell.kind is Kind.TEXT)
+        return next((text for text in texts if _has_words(text)), "")
+
+    def _amount_without_side(self, row: int) -> dict[str, Decimal]:
+        """Return the figure of a row in one column for both sides, where the row names no side."""
+        column = (
+            self._block.column_of(self._sides[0]) if self._sides and self._block.sides is not None else None
+        )
+        if column is None:
+            return {}
+        parsed = read_cell(
+            self._context.grid.rows[row][column.index], column.field, self._context.options, column.factor
+        )
+        return {column.field.name: Decimal(parsed)} if isinstance(parsed, str) and parsed else {}
+
+    def _hint(self, label: str) -> Role | None:
+        role = proposed_role(label, self._month)
+        return role if self._sides or role in (Role.TOTAL, Role.PART) else None
+
+    def _role_from_words(self, record: Record, kind: RowKind, label: str) -> Role | None:
+        if kind is RowKind.RECORD:
+            return (
+                Role.OPENING if self._sides and opening_category(self._context, record.cells, label) else None
+            )
+        cells = self._context.grid.rows[record.row][self._block.first : self._block.last + 1]
+        word = total_word(cells)
+        if self._sides and not word and closing_word(cells):
+            return Role.CLOSING
+        if is_carried(word):
+            return Role.CARRIED
+        is_of_period = re.match("[本当][月期页日]", word) is not None
+        return Role.OTHER if "累计" in word and not is_of_period else Role.TOTAL
+
+    def _likeness(self, cells: Mapping[str, str], label: str, *, is_worded: bool) -> Likeness:
+        if self._sides:
+            is_booked = _has_digit(cells.get(self._role["voucher"], "")) or (
+                is_worded and self._role["category"] in self._index_by_field and cells[self._role["category"]]
+            )
+        else:
+            is_booked = sum(bool(cells[name]) for name in self._details) > 1 and bool(
+                cells.get(self._label_field, True)
+            )
+        if is_booked:
+            return Likeness.CELLS
+        if not is_worded:
+            return Likeness.NONE
+        if not self._sides and any(cells[name] for name in self._details):
+            return Likeness.WORDS
+        if self._sides and (sounds_like_payment(label) or any(word in label for word in self._keywords)):
+            return Likeness.WORDS
+        is_name = 1 < len(label) <= _LONGEST_NAME and label[:1] in SURNAMES and not is_place_name(label)
+        return Likeness.WORDS if is_name or "某" in label or "*" in label else Likeness.NONE
+
+    def _sums_its_column(self, row: int, column: int) -> bool:
+        formula = self._context.grid.formulas.get((row, column), "")
+        columns = _REFERENCE.findall(formula) if "!" not in formula else []
+        return len(columns) > 1 and set(columns) == {column_name(column)}
+
+
+def _has_digit(text: str) -> bool:
+    return any(map(str.isdigit, text))
+
+
+def _has_words(text: str) -> bool:
+    """Return whether a text is more than a number, a date or an amount."""
+    return any(character.isalpha() and character not in "年月日号元万" for character in text)

@@ -1,0 +1,214 @@
+"""Reports findings on summary rows: totals, balances and rows whose role is unclear.
+
+A line is a row's amounts, an entry a data row, and a run the consecutive entries that a total adds up. A
+claim is a stated total or balance that is kept to be checked against the finished table. ``structure`` gives
+each line's role, ``loose`` the numbers in titles and notes, ``facts`` what else is known of the table.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.formats.cells.grid import Kind, column_name, parse_cell_name
+from generator._internal.formats.cells.row_words import Role, answer_word
+from generator._internal.messages import N_, _
+from generator._internal.tables.cell_findings import answer_address
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.rows.figure_line import FigureLine, TableFacts
+from generator._internal.tables.rows.loose_figures import LooseFigures
+from generator._internal.tables.rows.make_lines import SheetRow
+from generator._internal.tables.rows.row_kinds import closing_word, shown_total, total_word
+from generator._internal.tables.rows.row_records import ReadContext
+from generator._internal.tables.rows.stated_figures import amount_in_words
+from generator._internal.tables.sums.claim import Claim
+from generator._internal.tables.sums.find_structure import Structure
+from generator._internal.tables.sums.likely_typo import with_likely_row
+from generator._internal.tables.sums.run_sums import Run
+
+_ROUNDING = Decimal("0.01")
+_ROLE_DESCRIPTIONS = {
+    Role.OPENING: N_("上期的结余"),
+    Role.CLOSING: N_("本期的结余"),
+    Role.BALANCE: N_("结余"),
+    Role.TOTAL: N_("合计或结余"),
+    Role.PART: N_("上面一笔里的一部分"),
+    Role.OTHER: N_("累计数或附注"),
+}
+
+
+class Summaries:
+    """Reports on the summary rows of one table."""
+
+    def __init__(self, context: ReadContext, structure: Structure, facts: TableFacts) -> None:
+        self._context, self._structure, self._facts = context, structure, facts
+        self._totals = structure.totals
+
+    def pass_row(self, found: SheetRow, block: TableBlock, *, is_last: bool) -> None:
+        """Skip a row that is no entry, with its reason; report a wrong total, and keep a stated balance."""
+        line = found.line
+        assert line is not None
+        role = self._structure.roles[line]
+        cells = self._context.grid.rows[line.row][block.first : block.last + 1]
+        word = shown_total(total_word(cells) or closing_word(cells)) or _(
+            "结余" if role is Role.CLOSING else "合计"
+        )
+        is_dropped = role is Role.PART or (role is Role.OTHER and "累计" not in line.label)
+        if not is_dropped:
+            self._report_unread(found)
+        balance = line.sole_figure if role is Role.CLOSING else line.balance
+        if balance is not None and not is_dropped:
+            column = block.column_of(self._context.schema.name_of("balance") or "")
+            index = column.index if column is not None and balance == line.balance else line.column
+            self._claim(line.row, index, Role.CLOSING, balance, line.label, word, is_last=is_last)
+        if line in self._totals.fitting:
+            self._check_other_columns(line, block, self._totals.fitting[line], word)
+        if self._facts.sides and not is_dropped:
+            self._claim_numbers_in_text_columns(line, block)
+        stated = {name: f"{amount:f}" for name, amount in line.amounts.items()}
+        is_understood = True
+        if role is Role.PART:
+            why = _("其中的一部分，已经算在上面一行里")
+        elif role is Role.CLOSING:
+            why, stated = (
+                _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字"),
+                {},
+            )
+        elif line in self._totals.missed:
+            why = self._report_total(line, word, block)
+        elif line in self._totals.fitting:
+            run = self._totals.fitting[line]
+            is_below = run.size and run.lines[0].row > line.row
+            why = _("{word}：与下面各行核对相符") if is_below else _("{word}：与上面各行核对相符")
+        elif not line.amounts:
+            why = _("{word}：用来核对期末的结余") if balance is not None else _("{word}：没有数字")
+        else:
+            why = _("您说了这一行不收") if is_dropped else _("{word}：含表外各期，没有核对")
+            is_understood = False
+        self._context.skip(
+            line.row, why.format(word=word), stated, block=block, is_understood=is_understood, role=role
+        )
+
+    def note_loose_figures(self, loose: LooseFigures) -> None:
+        """Check the totals in titles and notes, and keep their other figures for the finished table."""
+        self._context.reading.opening = loose.opening
+        for row, column in sorted(loose.unread):
+            self._context.report("sheet-figure-unread", row, column)
+        for line in loose.lines:
+            if line in self._totals.missed:
+                self._report_total(line, _("合计"))
+        for row, figure in loose.balances:
+            word = _("上期结余") if figure.role is Role.OPENING else _("本期结余")
+            self._claim(row, figure.column, figure.role, figure.amount, figure.label, word)
+        for row, figure in loose.mentioned:
+            self._claim(row, figure.column, None, figure.amount, figure.label, "")
+            self._context.reading.claims[-1] = replace(self._context.reading.claims[-1], is_aside=True)
+        for row, figure in loose.unknown:
+            if self._facts.sides:
+                self._claim(row, figure.column, None, figure.amount, figure.label, "")
+            elif figure.is_cell:
+                self._context.report("sheet-above-heading", row)
+
+    def ask_about_doubts(self) -> None:
+        """Ask about each doubtful line; one question stands for all lines with the same label."""
+        asked = set()
+        for line, role in sorted(
+            self._structure.doubts.items(), key=lambda doubt: (doubt[0].row, doubt[0].block)
+        ):
+            if line.label in asked:
+                continue
+            asked.add(line.label or str(line.row))
+            message_args: dict[str, Any] = {
+                "amount": line.sole_figure or line.figure or 0,
+                "what": _(_ROLE_DESCRIPTIONS[role]),
+                "cell": answer_address(self._context.reporter.sheet, line.row, line.column),
+                "answer": answer_word(role),
+            }
+            self._context.report("sheet-row-doubt", line.row, line.column, **message_args)
+
+    def _check_other_columns(self, line: FigureLine, block: TableBlock, run: Run, word: str) -> None:
+        """Report a total that is nearly the sum of a column which is not imported: 应发 beside 实发."""
+        rows, mapped = self._context.grid.rows, {column.index for column in block.columns}
+        if block.split_date is not None:
+            mapped |= {block.split_date.month, block.split_date.day}
+        for index in range(block.first, block.last + 1):
+            stated = rows[line.row][index].number
+            if stated and index not in mapped and index not in block.serials and run.size > 1:
+                counted = sum(
+                    (rows[entry.row][index].number or Decimal(0) for entry in run.lines), Decimal(0)
+                )
+                if _ROUNDING * run.size < abs(stated - counted) < abs(counted) / 5:
+                    message_args: dict[str, Any] = {"stated": f"{stated:f}", "counted": f"{counted:f}"}
+                    column = _("{column} 列").format(column=column_name(index))
+                    self._context.report(
+                        "sheet-total", line.row, index, word=word, column=column, **message_args
+                    )
+
+    def _claim_numbers_in_text_columns(self, line: FigureLine, block: TableBlock) -> None:
+        """Keep the figures that a ledger's total has in columns of text, unless they count its entries."""
+        run = self._totals.fitting.get(line)
+        for column in block.columns:
+            number = self._context.grid.rows[line.row][column.index].number
+            is_text = column.field.type == "string" and column.index not in block.serials
+            if is_text and number and column.field.role != "voucher" and not (run and number == run.size):
+                self._claim(line.row, column.index, None, number * self._context.options.factor, "", "")
+
+    def _report_unread(self, found: SheetRow) -> None:
+        """Report the figures of a total that cannot be read; its other cells need not fit their columns."""
+        assert found.line is not None
+        numeric = {*self._facts.names, self._context.schema.name_of("balance")}
+        for problem in found.problems:
+            name, position = problem.finding.place.column, parse_cell_name(problem.cell)
+            if (
+                name not in numeric
+                or position is None
+                or problem.finding.code in ("cell-required", "cell-enum")
+            ):
+                continue
+            cell = self._context.grid.rows[position[0]][position[1]]
+            if cell.kind is not Kind.TEXT and not cell.is_blank:
+                self._context.reading.findings.append(problem)
+            elif not cell.is_blank and not (
+                total_word([cell]) or closing_word([cell]) or amount_in_words([cell])
+            ):
+                self._context.report("sheet-total-unread", *position, under=name, column=name)
+
+    def _report_total(self, line: FigureLine, word: str, block: TableBlock | None = None) -> str:
+        """Report a total that fits no run, and return the reason for skipping its row."""
+        run = self._totals.missed[line]
+        for name in run.differing():
+            column = block.column_of(name) if block is not None and len(line.amounts) > 1 else None
+            index = column.index if column is not None else line.column
+            is_in_block = block is not None and block.column_of(name) is not None
+            if self._facts.sides and not is_in_block and not run.counted[name]:
+                # The other side of the account may be another table of this import.
+                self._claim(line.row, index, Role.TOTAL, run.stated[name], line.label, word, field=name)
+            elif not self._structure.doubts and not self._context.has_open_columns:
+                stated, counted = run.stated[name], run.counted[name]
+                said = {"word": word, "stated": f"{stated:f}", "counted": f"{counted:f}", "column": name}
+                finding = self._context.reporter.finding("sheet-total", line.row, index, under=name, **said)
+                amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
+                self._context.reading.findings.append(with_likely_row(finding, stated - counted, amounts))
+        return (
+            _("{word}：与上面各行不符")
+            if any(map(run.counted.get, run.differing()))
+            else _("{word}：用来核对")
+        )
+
+    def _claim(
+        self,
+        row: int,
+        column: int,
+        role: Role | None,
+        amount: Decimal,
+        label: str,
+        word: str,
+        *,
+        is_last: bool = True,
+        field: str = "",
+    ) -> None:
+        reporter, records = self._context.reporter, self._context.reading.records
+        after = records[-1].row if records and not is_last else None
+        claim = Claim(reporter.file, reporter.sheet, row, column, role, amount, label, word, after, field)
+        self._context.reading.claims.append(claim)

@@ -1,0 +1,348 @@
+"""Turns one row of a sheet into a record, with a finding at every cell that cannot be read.
+
+A block is one of several side-by-side tables, an entry a data row, a side income or expense. An opening is
+the row with the balance brought forward; the role ``lead`` is a row's main text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.formats.cells.amounts import written
+from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions, read_cell
+from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
+from generator._internal.formats.cells.header_names import side_marked
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.formats.cells.units import measure_in
+from generator._internal.messages import _
+from generator._internal.model.frozen import frozen
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells, SkippedKind
+from generator._internal.tables.columns.contract_terms import part_of_term
+from generator._internal.tables.heading.footers import Footer
+from generator._internal.tables.heading.header_rows import (
+    BY_CAPTION,
+    BY_SIGN,
+    MappedColumn,
+    TableBlock,
+)
+from generator._internal.tables.schema_roles import opening_words
+from generator._internal.tables.sums.claim import Claim
+
+
+@frozen
+class Record:
+    """One record: its cells by column, its row in the sheet, and its village if the row names one.
+
+    ``added`` names the columns that the sheet lacks, by their index right of the sheet. A summed record is
+    part of a verified total; one that ``has_balance`` has it from the sheet. ``inferred`` names the
+    columns whose values were inferred from other words of the row, and not given by the clerk.
+    ``parties`` are the names in those columns of ``Parties`` that the sheet has, by their place.
+    """
+
+    cells: dict[str, str]
+    row: int
+    block: int
+    village: str = ""
+    file: str = ""
+    sheet: str = ""
+    added: Mapping[int, str] = field(default_factory=dict)
+    is_opening: bool = False
+    is_summed: bool = False
+    has_balance: bool = False
+    inferred: set[str] = field(default_factory=set)
+    parties: Mapping[int, str] = field(default_factory=dict)
+    left_to_link: set[str] = field(default_factory=set)  # inferred from the summary alone
+
+
+@frozen
+class Divider:
+    """A total or a balance among the entries of a block; ``counted`` are the rows that a total adds up."""
+
+    row: int
+    block: int
+    label: str
+    counted: Sequence[int] = ()
+
+
+@frozen
+class Subtotal:
+    """A verified total, with the rows that it adds up and the ``name`` in its label: 二组 of 二组小计."""
+
+    row: int
+    block: int
+    column: int
+    name: str
+    rows: Sequence[int]
+
+
+@dataclass(slots=True)
+class TableRows:
+    """A table's records in sheet order, its footer, its findings and its skipped rows.
+
+    ``says_nothing`` is set when the table declares an empty period: 本月无收支. ``claims`` are totals and
+    balances stated outside the records, to be checked later; ``opening`` is the balance brought forward in a
+    title or note. ``ends_early`` is the row that announces a next page which is missing.
+    """
+
+    records: list[Record] = field(default_factory=list)
+    footer: Footer = field(default_factory=Footer)
+    findings: list[CellFinding] = field(default_factory=list)
+    skipped: list[SkippedCells] = field(default_factory=list)
+    says_nothing: bool = False
+    is_backwards: bool = False
+    claims: list[Claim] = field(default_factory=list)
+    opening: Decimal | None = None
+    ends_early: int | None = None
+    dividers: list[Divider] = field(default_factory=list)
+    subtotals: list[Subtotal] = field(default_factory=list)
+
+
+@frozen
+class ReadContext:
+    """The state shared by all rows of one table; ``reading`` collects the result.
+
+    ``constants`` are values for fields that the sheet lacks, ``added`` the indexes of such columns.
+    ``filled`` maps vertically merged cells to their top cell. ``has_open_columns``: the column mapping has
+    errors.
+    """
+
+    grid: Grid
+    schema: TableSchema
+    options: ParseOptions
+    constants: Mapping[str, str]
+    added: Collection[int]
+    reporter: FindingFactory
+    filled: Mapping[tuple[int, int], tuple[int, int]]
+    reading: TableRows
+    carried: dict[str, Decimal] = field(default_factory=dict)
+    captions: list[str] = field(default_factory=list)
+    unit_rows: Collection[int] = ()
+    has_open_columns: bool = False
+
+    def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
+        """Add the finding ``code`` at a cell, row or column."""
+        self.reading.findings.append(self.reporter.finding(code, row, column, **facts))
+
+    def skip(
+        self,
+        row: int,
+        why: str,
+        amounts: Mapping[str, str] | None = None,
+        *,
+        block: TableBlock | None = None,
+        is_understood: bool = True,
+        role: Role | None = None,
+        kind: SkippedKind | None = None,
+    ) -> None:
+        """Note that a row, or its part in ``block``, is no record."""
+        bounds = None if block is None else (block.first, block.last)
+        entry = SkippedCells(
+            self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds, role, kind
+        )
+        self.reading.skipped.append(entry)
+
+
+def parse_record(
+    context: ReadContext, block: TableBlock, number: int, row: int, month: str
+) -> tuple[Record, str]:
+    """Return the record in ``row``, and the month that the next row inherits."""
+    cells: dict[str, str] = {column.name: "" for column in context.schema.fields}
+    for column in block.columns:
+        cell = _cell_at(context, row, column)
+        if cell.is_blank and cells[column.field.name]:
+            continue  # 收入项目 and 支出项目 take turns
+        cells[column.field.name] = _parse_cell(context, cell, column, row)
+    if block.split_date is not None:
+        cells[block.split_date.field.name], month = _date_of(context, block, row, month)
+    if block.sides is not None:
+        _put_on_side(context, block, cells, row)
+    on_sheet = {column.field.name for column in block.columns if column.index not in context.added}
+    constants = {
+        name: value for name, value in context.constants.items() if name in cells and name not in on_sheet
+    }
+    constants = {name: value for name, value in constants.items() if not cells[name]}
+    cells |= constants
+    _compare_measure(context, block, cells, row)
+    village = ""
+    if block.village_column is not None:
+        position = context.filled.get((row, block.village_column), (row, block.village_column))
+        village = context.grid.rows[position[0]][position[1]].text
+    added = {c.index: c.field.name for c in block.columns if c.index in context.added}
+    return Record(cells, row, number, village, context.reporter.file, context.reporter.sheet, added), month
+
+
+def _put_on_side(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
+    """Move an amount that was read as income to expense, where its row or its sign says so."""
+    income, expense = (str(context.schema.name_of(role)) for role in ("income", "expense"))
+    if not cells[income]:
+        return
+    if block.sides == BY_CAPTION:
+        side = context.captions[-1] if context.captions else ""
+        if side == "expense":
+            cells[income], cells[expense] = "", cells[income]
+        elif not side:
+            column = next(mapped for mapped in block.columns if mapped.field.name == income)
+            cells[income] = odd_cell(context, CellProblem("cell-required"), row, column)
+        return
+    if block.sides == BY_SIGN:
+        if Decimal(cells[income]) < 0:
+            cells[income], cells[expense] = "", cells[income].removeprefix("-")
+        return
+    assert block.sides is not None
+    text = context.grid.rows[row][block.sides].text
+    side = side_marked(text)
+    if side == "expense":
+        cells[income], cells[expense] = "", cells[income]
+    elif not side:
+        column = MappedColumn(block.sides, expense, context.schema.field_named(expense))
+        message_args = {"allowed": _("收入、支出")}
+        cells[income] = odd_cell(context, CellProblem("cell-enum", text, message_args), row, column)
+
+
+def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, str], row: int) -> None:
+    """Take the unit written beside a quantity; report a unit that contradicts the row's unit column."""
+    quantity, measure = (context.schema.name_of(role) for role in ("quantity", "measure"))
+    column = block.column_of(quantity) if quantity is not None else None
+    if column is None or measure is None:
+        return
+    text = context.grid.rows[row][column.index].text
+    unit = measure_in(text)
+    allowed = context.schema.field_named(measure).constraints.get("enum", ())
+    if block.column_of(measure) is None and unit in allowed:
+        cells[measure] = unit
+    if unit and unit != cells[measure]:
+        message_args = {"unit": unit, "expected": cells[measure] or "、".join(allowed)}
+        cells[column.field.name] = odd_cell(
+            context, CellProblem("sheet-cell-unit", text, message_args), row, column
+        )
+
+
+def opening_category(context: ReadContext, cells: Mapping[str, str], label: str) -> str:
+    """Return the category of a row whose category or label says that it brings a balance forward, else ""."""
+    kind = context.schema.name_of("category")
+    if kind is None:
+        return ""
+    named = (cells[kind], label, context.options.spellings.get((kind, label), ""))
+    allowed = context.schema.field_named(kind).constraints.get("enum", ())
+    return next((word for word in named if word in allowed and word in opening_words(context.schema)), "")
+
+
+def opening_record(
+    context: ReadContext, record: Record, label: str, amount: Decimal | None, problems: Sequence[CellFinding]
+) -> tuple[Record, tuple[CellFinding, ...]]:
+    """Return the record of a row that brings ``amount`` forward, and those of its problems that remain.
+
+    Clerks write only 上月结转 and an amount, each in whatever column has room.
+    """
+    schema, cells = context.schema, dict(record.cells)
+    summary_column, kind, day, balance = (
+        schema.name_of(role) for role in ("lead", "category", "date", "balance")
+    )
+    amount_columns = [name for role in ("income", "expense") if (name := schema.name_of(role))]
+    problems = tuple(problem for problem in problems if not _is_irrelevant(context, problem, label, kind))
+    problem_columns = {problem.finding.place.column for problem in problems}
+    if amount is not None and balance is not None and balance not in problem_columns:
+        cells[balance] = cells[balance] if cells[balance] and Decimal(cells[balance]) == amount else ""
+        cells[balance] = cells[balance] or written(amount, schema.field_named(balance)) or ""
+        cells |= {name: "" for name in amount_columns if cells[name] and Decimal(cells[name])}
+    if summary_column is not None and summary_column not in record.added.values():
+        cells[summary_column] = cells[summary_column] or label
+    filled = []
+    if kind is not None and cells[kind] not in opening_words(context.schema):
+        words = schema.rows.openings or sorted(opening_words(schema))
+        allowed = [word for word in words if word in schema.field_named(kind).constraints.get("enum", words)]
+        cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
+        filled.append(kind)
+    if (
+        day is not None
+        and day not in problem_columns
+        and not cells[day]
+        and context.options.first_day is not None
+    ):
+        cells[day] = context.options.first_day.isoformat()
+        filled.append(day)
+    if filled:
+        problems = (
+            *problems,
+            context.reporter.finding("sheet-opening", record.row, columns="、".join(filled)),
+        )
+    return replace(record, cells=cells, is_opening=True), problems
+
+
+def _is_irrelevant(context: ReadContext, problem: CellFinding, label: str, kind: str | None) -> bool:
+    """Return whether a problem of an opening is only that of its label, its category or its missing side."""
+    position = parse_cell_name(problem.cell)
+    text = normalise_label(context.grid.rows[position[0]][position[1]].text) if position else ""
+    is_side = problem.finding.code in ("cell-required", "cell-enum") and problem.finding.place.column in (
+        context.schema.name_of("income"),
+        context.schema.name_of("expense"),
+    )
+    return text == label or problem.finding.place.column == kind or is_side
+
+
+def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
+    """Return a cell; a vertically merged cell repeats in each row, but an amount may count only once."""
+    above = context.filled.get((row, column.index))
+    if above is None:
+        return context.grid.rows[row][column.index]
+    cell = context.grid.rows[above[0]][above[1]]
+    if column.field.is_numeric and not cell.is_blank:
+        message_args = {"first": above[0] + 1, "column": column.field.name}
+        context.report("sheet-merged-amount", row, column.index, under=column.field.name, **message_args)
+        return BLANK
+    return cell
+
+
+def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
+    if column.shared:
+        cell = text_cell(part_of_term(cell.text, column.shared))
+    parsed: Answer = read_cell(cell, column.field, context.options, column.factor)
+    if isinstance(parsed, str):
+        return parsed
+    return odd_cell(context, parsed, row, column)
+
+
+def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:
+    """Report a cell that could not be read, and return "" as its value."""
+    context.reading.findings.append(
+        problem_finding(context.reporter, problem, column.field, row, column.index)
+    )
+    return ""
+
+
+def problem_finding(
+    reporter: FindingFactory,
+    problem: CellProblem,
+    field_: Field,
+    row: int | None = None,
+    index: int | None = None,
+) -> CellFinding:
+    """Return the finding for a cell that could not be read."""
+    example = field_.example
+    message_args = {
+        "value": reporter.shown(problem.value),
+        "column": field_.name,
+        "example": _("，例如 {example}").format(example=example) if example else "",
+        **problem.facts,
+    }
+    return reporter.finding(problem.code, row, index, under=field_.name, **message_args)
+
+
+def _date_of(context: ReadContext, block: TableBlock, row: int, month: str) -> tuple[str, str]:
+    """Return the date of a row with separate month and day columns, and the month for the next row."""
+    split = block.split_date
+    assert split is not None
+    day_cell = context.grid.rows[row][split.day]
+    row_month = normalise_label(context.grid.rows[row][split.month].text) or month
+    day = normalise_label(day_cell.text)
+    if not day:
+        return "", row_month
+    year = split.year or context.options.year
+    text = f"{row_month}月{day}日" if year is None else f"{year}年{row_month}月{day}日"
+    column = MappedColumn(split.day, split.field.name, split.field)
+    return _parse_cell(context, text_cell(text), column, row), row_month

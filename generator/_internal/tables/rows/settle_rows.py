@@ -1,0 +1,224 @@
+"""Converts classified data rows into records, and checks, queries or skips the other rows.
+
+An entry is a data row, a line a row's amounts, a block one of several side-by-side tables. ``structure``
+gives the roles of the lines that are not entries, ``loose`` the numbers in titles and notes, ``facts`` what
+else is known of the table. ``context.reading`` collects the result.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from generator._internal.formats.cells.grid import Cell, Kind
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role, total_name
+from generator._internal.messages import N_, _
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.heading.footers import read_footer
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.split_tables import row_texts, whole_row_text
+from generator._internal.tables.layouts.group_names import GroupNames
+from generator._internal.tables.rows.figure_line import FigureLine, TableFacts
+from generator._internal.tables.rows.loose_figures import LooseFigures
+from generator._internal.tables.rows.make_lines import SheetRow
+from generator._internal.tables.rows.open_meanings import is_usual_note
+from generator._internal.tables.rows.report_summaries import Summaries
+from generator._internal.tables.rows.row_kinds import RowKind, is_empty, is_sentence, is_signature
+from generator._internal.tables.rows.row_records import (
+    Divider,
+    ReadContext,
+    Subtotal,
+    opening_record,
+)
+from generator._internal.tables.sums.find_structure import Structure
+from generator._internal.tables.sums.run_sums import Run
+
+_SKIP_REASONS = {
+    RowKind.NUMBERED: N_("只有序号的空行"),
+    RowKind.CAPTION: N_("分段的小标题"),
+    RowKind.PAGE: N_("页码"),
+}
+_DIVIDING = (Role.TOTAL, Role.OPENING, Role.CLOSING, Role.BALANCE)
+_PAGES = lazy_regex("第([0-9]+)页.?共([0-9]+)页")
+
+
+def settle_rows(
+    context: ReadContext,
+    blocks: Sequence[TableBlock],
+    rows: Sequence[SheetRow],
+    loose: LooseFigures,
+    structure: Structure,
+    facts: TableFacts,
+) -> None:
+    """Fill the context's reading with the records, claims, findings and skipped rows of a table."""
+    reading, summaries = context.reading, Summaries(context, structure, facts)
+    reading.findings += [context.reporter.finding("sheet-table-above", row) for row in loose.table_above]
+    for number, block in enumerate(blocks):
+        block_rows = [row for row in rows if row.block == number]
+        groups = GroupNames(context.schema, context.reporter)
+        entries = [row for row in block_rows if row.line is not None and row.line not in structure.roles]
+        first, last = (entries[0].row, entries[-1].row) if entries else (0, -1)
+        # Groups' sums appear above their households if one appears above the first.
+        totals_precede_groups = any(
+            row.line and row.row < first and groups.is_name(row.line.label) for row in block_rows
+        )
+        for sheet_row in block_rows:
+            line = sheet_row.line
+            if line is None:
+                _skip_text_row(context, sheet_row, block, groups, loose, is_below=sheet_row.row > last)
+                continue
+            role = structure.roles.get(line, Role.ENTRY)
+            if facts.sides and role in _DIVIDING and "页" not in line.label:
+                run = structure.totals.fitting.get(line)
+                counted = [entry.row for entry in run.terms()] if run and "月" in line.label else []
+                reading.dividers.append(Divider(line.row, number, line.label, counted))
+            if role is Role.TOTAL and (run := structure.totals.fitting.get(line)) and run.size:
+                _note_subtotal(context, line, block, run)
+            if role is Role.ENTRY and _is_unpaid(context, line):
+                context.skip(line.row, _("金额是 0，不算一户"), block=block, is_understood=False)
+                context.report("sheet-unpaid-row", line.row, line.column)
+            elif role in (Role.ENTRY, Role.OPENING):
+                _add_record(context, sheet_row, block, groups, structure)
+            else:
+                summaries.pass_row(sheet_row, block, is_last=sheet_row.row > last)
+            if role is Role.TOTAL and totals_precede_groups:
+                groups.open(line.label)
+        reading.findings.extend(groups.findings())
+        _report_rounded(context, block, [row.row for row in entries])
+    summaries.note_loose_figures(loose)
+    summaries.ask_about_doubts()
+    _note_last_page(context, rows)
+
+
+def _note_subtotal(context: ReadContext, line: FigureLine, block: TableBlock, run: Run) -> None:
+    """Keep a total whose words say something of its rows."""
+    cells = context.grid.rows[line.row][block.first : block.last + 1]
+    names = (total_name(normalise_label(cell.text)) for cell in cells if cell.kind is Kind.TEXT)
+    if name := next(filter(None, names), ""):
+        rows = [entry.row for entry in run.lines]
+        context.reading.subtotals.append(Subtotal(line.row, line.block, line.column, name, rows))
+
+
+def _is_unpaid(context: ReadContext, line: FigureLine) -> bool:
+    """Return whether a row of a list of persons got nothing, unless the clerk or our own export has it so."""
+    schema = context.schema
+    is_wanted = line.worded is Role.ENTRY or context.options.keeps_plain or not schema.name_of("person")
+    return not is_wanted and line.amounts.get(schema.name_of("amount") or "") == 0
+
+
+def _add_record(
+    context: ReadContext, sheet_row: SheetRow, block: TableBlock, groups: GroupNames, structure: Structure
+) -> None:
+    line, record, reading = sheet_row.line, sheet_row.record, context.reading
+    assert line is not None and record is not None
+    if _is_cut_short(context, block, sheet_row.row):
+        row = sheet_row.row
+        context.report("row-cells", row, cells=context.grid.widths[row], columns=_original_width(context))
+        return
+    problems = sheet_row.problems
+    if line in structure.roles:
+        record, problems = opening_record(context, record, line.label, line.sole_figure, problems)
+    if line not in structure.doubts:
+        reading.findings.extend(problems)
+    groups.fill(record.cells)
+    has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
+    reading.records.append(
+        replace(record, is_summed=line in structure.totals.summed, has_balance=has_balance)
+    )
+
+
+def _skip_text_row(
+    context: ReadContext,
+    sheet_row: SheetRow,
+    block: TableBlock,
+    groups: GroupNames,
+    loose: LooseFigures,
+    *,
+    is_below: bool,
+) -> None:
+    """Skip or report a row without figures in its columns; ``is_below`` means that no record follows."""
+    grid, reading, row, kind = context.grid, context.reading, sheet_row.row, sheet_row.kind
+    cells = grid.rows[row]
+    if kind is RowKind.FOOTER:
+        reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
+        context.skip(row, _("表尾：制表、审核、公示期等，供公开登记簿用"), block=block)
+    elif kind is RowKind.BLANK:
+        # With two tables side by side, the other one may go on.
+        if not sheet_row.block and is_empty(cells):
+            context.skip(row, _("空行"))
+    elif row in block.captions:
+        context.skip(row, _("分段的小标题，下面各行照它填"), block=block)
+    elif kind in _SKIP_REASONS:
+        context.skip(row, _(_SKIP_REASONS[kind]), block=block)
+    elif kind is RowKind.NOTHING:
+        reading.says_nothing = True
+        context.skip(row, _("写明本期无"), block=block)
+    elif kind is RowKind.EXAMPLE:
+        context.skip(row, _("示例行"), block=block, is_understood=False)
+    elif row in loose.rows:
+        context.skip(row, _("写明的结余、合计，用来核对"), block=block)
+    elif loose.answers.of_row(row, block) is Role.OTHER:
+        context.skip(row, _("您说了这一行不收"), block=block, is_understood=False)
+    elif row in context.unit_rows:
+        context.skip(row, _("写明金额的单位"), block=block)
+    elif kind is RowKind.LONE and groups.opens(cells):
+        context.skip(row, _("小组的标题，下面各行是这个组的"), block=block)
+    elif kind is RowKind.LONE and _is_bare_total(cells[block.first : block.last + 1]):
+        context.skip(row, _("{word}：没有数字").format(word=_("合计")), block=block)
+    elif kind is RowKind.LONE and is_below and is_signature(cells):
+        context.skip(row, _("落款"), block=block)
+    elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_below and is_sentence(cells)):
+        is_boilerplate = is_usual_note(whole_row_text(grid, row))
+        reading.findings.append(
+            replace(context.reporter.finding("sheet-note", row), is_routine=is_boilerplate)
+        )
+        context.skip(row, _("说明文字"), block=block, is_understood=False)
+    else:
+        context.report("sheet-row-unplaced", row)
+
+
+def _is_bare_total(cells: Sequence[Cell]) -> bool:
+    label = normalise_label("".join(cell.text for cell in cells))
+    return proposed_role(label) is Role.TOTAL and not any(map(str.isdigit, label))
+
+
+def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
+    """Note a table that ends before its last page: with 过次页, or with 第1页 共2页."""
+    figures = [row for row in rows if row.line is not None]
+    pages = [
+        (sheet_row.row, match)
+        for sheet_row in rows
+        if sheet_row.kind is RowKind.PAGE
+        and (match := _PAGES.search(whole_row_text(context.grid, sheet_row.row)))
+    ]
+    last = figures[-1].line if figures else None
+    if last is not None and last.worded is Role.CARRIED and re.search("[次下]页", last.label):
+        context.reading.ends_early = last.row
+    elif pages and int(pages[-1][1][1]) < int(pages[-1][1][2]) and last and last.row < pages[-1][0]:
+        context.reading.ends_early = pages[-1][0]
+
+
+def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:
+    """Report columns whose cells are displayed rounded: the imported value is not the one the clerk saw."""
+    for column in block.columns:
+        rounded = [row for row in rows if context.grid.rows[row][column.index].is_rounded]
+        if rounded and column.field.is_numeric:
+            name = column.field.name
+            context.report(
+                "sheet-rounded", rounded[0], column.index, under=name, column=name, count=len(rounded)
+            )
+
+
+def _original_width(context: ReadContext) -> int:
+    """Return how many columns the sheet has without those that were added."""
+    return min(context.added, default=context.grid.width)
+
+
+def _is_cut_short(context: ReadContext, block: TableBlock, row: int) -> bool:
+    """Return whether a CSV row has too few cells: a missing cell shifts all later ones."""
+    widths = context.grid.widths
+    if not widths or widths[row] == (width := _original_width(context)):
+        return False
+    return widths[row] <= max((column.index for column in block.columns if column.index < width), default=0)

@@ -1,0 +1,260 @@
+"""Reads the rows of one table: each row becomes a record, a finding or a skipped row with its reason.
+
+An entry is a data row, a line a row's amounts, a block one of several side-by-side tables. ``constants`` are
+values for the fields that the sheet lacks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+from generator._internal.formats.cells.grid import Cell, Grid, text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.messages import _
+from generator._internal.model.item import TableSchema
+from generator._internal.model.period import Period
+from generator._internal.tables.answers import Answers, LastClosings
+from generator._internal.tables.cell_findings import FindingFactory, SkippedKind
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.footers import read_footer
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable, row_texts
+from generator._internal.tables.layouts.bank_sides import settle_sides
+from generator._internal.tables.rows.figure_line import TableFacts
+from generator._internal.tables.rows.loose_figures import LooseFigures
+from generator._internal.tables.rows.make_lines import LineMaker, SheetRow, table_facts
+from generator._internal.tables.rows.open_meanings import (
+    ask_about_openings,
+    ask_about_units,
+    ask_below_notes,
+)
+from generator._internal.tables.rows.row_answers import RowAnswers
+from generator._internal.tables.rows.row_kinds import (
+    RowKind,
+    caption_side,
+    closing_word,
+    role_of,
+    says_nothing,
+)
+from generator._internal.tables.rows.row_records import (
+    ReadContext,
+    TableRows,
+    parse_record,
+    problem_finding,
+)
+from generator._internal.tables.rows.settle_rows import settle_rows
+from generator._internal.tables.rows.stated_figures import stated_entries, stated_households
+from generator._internal.tables.schema_roles import is_ledger, ledger_sides
+from generator._internal.tables.sums.balance_chain import runs_backwards
+from generator._internal.tables.sums.claim import Claim
+from generator._internal.tables.sums.find_structure import Structure, find_structure
+
+
+def read_rows_of(
+    grid: Grid,
+    table: SheetTable,
+    plan: ColumnPlan,
+    schema: TableSchema,
+    options: ParseOptions,
+    constants: Mapping[str, str],
+    reporter: FindingFactory,
+    given: Answers,
+    unit_rows: Collection[int] = (),
+) -> TableRows:
+    """Return the records of ``table`` under the columns of ``schema``."""
+    answers, closings = given.rows, given.closings
+    table_rows = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
+    texts, parsed_constants = {**plan.stated, **constants}, {}
+    for column in (column for column in schema.fields if column.name in texts):
+        parsed = read_cell(text_cell(texts[column.name]), column, options)
+        if isinstance(parsed, str):
+            parsed_constants[column.name] = parsed
+        else:
+            table_rows.findings.append(problem_finding(reporter, parsed, column))
+    context = ReadContext(
+        grid, schema, options, parsed_constants, plan.added, reporter, _merge_tops(grid), table_rows
+    )
+    context = replace(
+        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.findings)
+    )
+    _skip_titles(context, table)
+    rows, loose_figures, facts = _parse_rows(context, table, plan.blocks, closings, answers)
+    lines = [row.line for row in rows if row.line is not None]
+    if facts.sides and len(plan.blocks) == 1:
+        table_rows.is_backwards = runs_backwards(lines, facts)
+        in_order = lines[::-1] if table_rows.is_backwards else lines
+        if swapped := settle_sides(context, table, plan, in_order, facts, answers):
+            plan.blocks[0] = swapped
+            rows, loose_figures, facts = _parse_rows(context, table, plan.blocks, closings, answers)
+            lines = [row.line for row in rows if row.line is not None]
+    structure = find_structure(
+        [*(lines[::-1] if table_rows.is_backwards else lines), *loose_figures.lines], facts
+    )
+    settle_rows(context, plan.blocks, rows, loose_figures, structure, facts)
+    ask_about_openings(context, rows, loose_figures, structure, facts)
+    ask_about_units(context, rows, table, loose_figures)
+    for number in range(len(plan.blocks)):
+        ask_below_notes(context, [row for row in rows if row.block == number], structure, table)
+    check_counts(context, rows, table.title_rows, structure, answers)
+    return table_rows
+
+
+def _skip_titles(context: ReadContext, table: SheetTable) -> None:
+    table_rows = context.reading
+    for row in table.title_rows:
+        context.skip(row, _("标题"), kind=SkippedKind.TITLE)
+        table_rows.footer = table_rows.footer.over(
+            read_footer(row_texts(context.grid, row), context.options.year)
+        )
+    for row in range(table.heading.row, table.heading.row + table.heading.depth):
+        context.skip(row, _("表头"), kind=SkippedKind.HEADING)
+    for row in table.repeated:
+        context.skip(row, _("重复的标题或表头"), kind=SkippedKind.HEADING)
+
+
+def _parse_rows(
+    context: ReadContext,
+    table: SheetTable,
+    blocks: Sequence[TableBlock],
+    closings: LastClosings,
+    answers: RowAnswers,
+) -> tuple[list[SheetRow], LooseFigures, TableFacts]:
+    """Return the rows of all blocks, each parsed as if it were an entry, and the figures outside them."""
+    loose_figures = LooseFigures(context, answers)
+    loose_figures.read_titles(table.title_rows)
+    rows = [
+        row
+        for number, block in enumerate(blocks)
+        for row in _read_block(context, table, block, number, loose_figures)
+    ]
+    for row in rows:
+        if row.line is not None:
+            answers.apply(row.line, blocks[row.block])
+    records = [
+        row.record for row in rows if row.record and row.line and row.line.worded in (None, Role.ENTRY)
+    ]
+    facts = table_facts(context, list(closings(records).values()), loose_figures.opening)
+    facts = replace(facts, stated_closings=loose_figures.closings)
+    days = sorted(row.line.day for row in rows if row.line and row.line.day)
+    first = context.options.first_day
+    if context.schema.rows.period_kind and (first or days):
+        period = Period.holding(first or Period.parse(days[-1]).start, context.schema.rows.period_kind)
+        facts = replace(facts, first_day=period.start.isoformat(), last_day=period.end.isoformat())
+    return rows, loose_figures, facts
+
+
+def _read_block(
+    context: ReadContext, table: SheetTable, block: TableBlock, number: int, loose_figures: LooseFigures
+) -> list[SheetRow]:
+    maker, rows, month, section = LineMaker(context, block), [], "", 0
+    findings = context.reading.findings
+    context.captions.clear()
+    for row, kind in _row_kinds(context, table, block, loose_figures.answers).items():
+        sheet_row = SheetRow(row, number, kind)
+        rows.append(sheet_row)
+        if side := caption_side(context.grid.rows[row]):
+            context.captions.append(side)
+        if kind not in (RowKind.RECORD, RowKind.TOTAL):
+            section += kind in (RowKind.CAPTION, RowKind.LONE)
+            loose_figures.read_text(sheet_row, block)
+            continue
+        # What cannot be read in a row matters only once the row is known to be an entry.
+        before = len(findings)
+        record, row_month = parse_record(context, block, number, row, month)
+        month = row_month if row_month.isdigit() or len(findings) == before else month
+        sheet_row.problems = tuple(findings[before:])
+        del findings[before:]
+        sheet_row.record, sheet_row.line = record, maker.line(record, kind, section)
+        if loose_figures.read_statement(sheet_row, block):
+            sheet_row.record = sheet_row.line = None
+    maker.finish()
+    return rows
+
+
+def _merge_tops(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
+    """Return the top cell of each vertical merge, by the positions of the cells below it."""
+    return {
+        (row, merge.left): (merge.top, merge.left)
+        for merge in grid.merges
+        for row in range(merge.top + 1, min(merge.bottom, len(grid.rows) - 1) + 1)
+    }
+
+
+def _row_kinds(
+    context: ReadContext, table: SheetTable, block: TableBlock, answers: RowAnswers
+) -> dict[int, RowKind]:
+    """Return the kind that words propose for each row of a table, top to bottom."""
+    kinds = {}
+    for row in table.rows:
+        cells = context.grid.rows[row][block.first : block.last + 1]
+        filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
+        # Blank forms are numbered in advance, down to their last row.
+        is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
+        if filled and is_figure and filled <= set(block.serials):
+            kinds[row] = RowKind.NUMBERED
+        elif filled and answers.of_row(row, block) is Role.ENTRY:
+            kinds[row] = RowKind.RECORD
+        elif is_ledger(context.schema) and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
+            kinds[row] = RowKind.TOTAL
+        else:
+            kinds[row] = role_of(cells, len(block.columns), context.schema.rows.kept_totals)
+    counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
+    if all(
+        kind not in counted or says_nothing(_besides_serials(context, block, row))
+        for row, kind in kinds.items()
+    ):
+        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
+    return kinds
+
+
+def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
+    cells = context.grid.rows[row]
+    return [cells[index] for index in range(block.first, block.last + 1) if index not in block.serials]
+
+
+def check_counts(
+    context: ReadContext,
+    rows: Sequence[SheetRow],
+    titles: Sequence[int],
+    structure: Structure,
+    answers: RowAnswers,
+) -> None:
+    """Check the counts in a table's titles, notes and totals."""
+    others = dict.fromkeys(titles, False)
+    for sheet_row in rows:
+        if sheet_row.line is None or sheet_row.line in structure.roles:
+            others[sheet_row.row] = others.get(sheet_row.row, False) or sheet_row.kind is RowKind.TOTAL
+    sizes: dict[int, set[int]] = {}
+    for line, run in structure.totals.fitting.items():
+        sizes.setdefault(line.row, set()).add(run.size)
+    for row, is_total in others.items():
+        if sides := ledger_sides(context.schema):
+            _check_entries(context, row, sides, answers)
+        elif context.schema.name_of("person") is not None:
+            _note_households(context, row, sizes.get(row, set()), answers, is_total=is_total)
+
+
+def _check_entries(context: ReadContext, row: int, sides: tuple[str, str], answers: RowAnswers) -> None:
+    for column, side, stated in stated_entries(context.grid.rows[row]):
+        name = sides[side == "支出"]
+        counted = sum(bool(Decimal(record.cells[name] or 0)) for record in context.reading.records)
+        # The other side may be another table.
+        if counted and counted != stated and answers.of_cell(row, column) is not Role.OTHER:
+            context.report("sheet-entries", row, column, side=side, stated=str(stated), counted=str(counted))
+
+
+def _note_households(
+    context: ReadContext, row: int, sizes: set[int], answers: RowAnswers, *, is_total: bool
+) -> None:
+    """Keep a stated household count that differs from the rows, to check it once all sheets are joined."""
+    stated = stated_households(context.grid.rows[row], is_total=is_total)
+    if stated is None or answers.of_cell(row, stated[0]) is Role.OTHER:
+        return
+    if stated[1] not in (len(context.reading.records), *sizes):
+        reporter = context.reporter
+        claim = Claim(reporter.file, reporter.sheet, row, stated[0], Role.TOTAL, Decimal(stated[1]), "", "")
+        context.reading.claims.append(claim)

@@ -1,0 +1,46 @@
+"""What a schema's columns mean to the reader: accounts, sides, openings and sums."""
+
+from __future__ import annotations
+
+from generator._internal.formats.cells.header_names import digits_asked
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.system.lazy_regex import lazy_regex
+
+# The categories of a balance that is brought forward, for schemas that do not yet name them themselves.
+_OPENING = frozenset({"期初", "上月结转"})
+_NOT_ADDED = lazy_regex("标准|单价|比例|率$|年限|月数|年份|年度|[人户]均")
+
+
+def is_ledger(schema: TableSchema) -> bool:
+    """Return whether the rows are entries, each with a running balance."""
+    return schema.rows.accounts is not None
+
+
+def account_columns(schema: TableSchema) -> tuple[str, ...]:
+    """Return the columns by which a ledger keeps its balances apart."""
+    return schema.rows.accounts or ()
+
+
+def opening_words(schema: TableSchema) -> frozenset[str]:
+    """Return the categories of a balance that is brought forward."""
+    return frozenset(schema.rows.openings) or _OPENING
+
+
+def ledger_sides(schema: TableSchema) -> tuple[str, str] | None:
+    """Return the columns of income and expense of an item that keeps a running balance."""
+    income, expense = schema.name_of("income"), schema.name_of("expense")
+    return (income, expense) if is_ledger(schema) and income and expense else None
+
+
+def added_up(schema: TableSchema) -> list[Field]:
+    """Return the columns of which a total makes sense, that of the main amount first."""
+    sides = ledger_sides(schema)
+    fields = [c for c in schema.fields if c.is_numeric and not digits_asked(c)]
+    fields = [c for c in fields if (c.name in sides if sides else not _NOT_ADDED.search(c.name))]
+    return sorted(fields, key=lambda column: (column.role != "amount", column.unit != "元"))
+
+
+def money_names(schema: TableSchema) -> tuple[str, ...]:
+    """Return the columns that must add up to confirm a total: those of money, else all summable ones."""
+    fields = added_up(schema)
+    return tuple(c.name for c in [c for c in fields if c.unit == "元"] or fields)

@@ -1,0 +1,115 @@
+"""The state of the search for a table's structure: the role assigned to each row so far.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *block* one of several tables side by
+side. A line is *bare* if it lacks the date or number that entries have. ``facts`` holds what is known of the
+whole table; its ``sides`` are a ledger's income and expense columns.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from itertools import islice
+
+from generator._internal.formats.cells.row_words import Role, side_by_verb
+from generator._internal.tables.rows.figure_line import FigureLine, Likeness, TableFacts
+from generator._internal.tables.sums.balance_chain import BalanceChain
+from generator._internal.tables.sums.check_totals import in_blocks
+from generator._internal.tables.sums.worded_roles import roles_by_words
+
+_ZERO = Decimal(0)
+# A table has no more kinds of summary than these, and no more of them at one end.
+_KINDS, _EDGE = 8, 4
+
+
+class LineSearch:
+    """One attempt to classify the lines; with ``is_bold``, arithmetic alone is enough to assign a role.
+
+    ``unsettled`` lines may still get any role. ``suspects`` among them show signs of not being entries.
+    ``edges`` are the first and last entries of each block, and the suspects next to them.
+    """
+
+    def __init__(
+        self, lines: Sequence[FigureLine], facts: TableFacts, chain: BalanceChain, *, is_bold: bool
+    ) -> None:
+        self.lines, self.facts, self.chain, self._is_bold = lines, facts, chain, is_bold
+        self.blocks = in_blocks(lines)
+        self.worded, self.doubts = roles_by_words(lines, facts, chain)
+        self.roles = dict(self.worded)
+        if is_bold:
+            self.roles |= self.doubts
+        entries = [line for line in lines if line not in self.roles]
+        self.unsettled = {line for line in entries if line.worded is None and line not in chain.moving}
+        self.suspects = set(filter(self._is_suspect, self.unsettled))
+        self.edges: set[FigureLine] = set()
+        self.widen_edges()
+        self._bare_entries = {
+            line
+            for line in entries
+            if line.is_bare and not line.hint and (line.likeness or line in chain.moving)
+        }
+        bare = {line for line in entries if line.is_bare and not line.hint}
+        if facts.sides and len({line.label for line in bare}) > _KINDS:
+            self._bare_entries = bare
+
+    def _is_suspect(self, line: FigureLine) -> bool:
+        if self.is_marked(line):
+            return True
+        is_lacking = line.is_bare or (line.lacks_mark and not self.facts.sides)
+        return line.likeness < Likeness.CELLS and bool(line.hint or (is_lacking and not line.likeness))
+
+    def is_marked(self, line: FigureLine) -> bool:
+        """Return whether a line has, whatever its words, a mark that entries do not have."""
+        return line.is_summary or line in self.chain.still or self.has_both_sides(line)
+
+    def has_both_sides(self, line: FigureLine) -> bool:
+        """Return whether a line has an income and an expense."""
+        return self.facts.sides is not None and all(map(line.amounts.get, self.facts.sides))
+
+    def is_odd(self, line: FigureLine) -> bool:
+        """Return whether a line lacks a date or number that every plain entry has."""
+        return line.is_bare and len(self._bare_entries) <= (line in self._bare_entries)
+
+    def unassigned_lines(self) -> list[FigureLine]:
+        """Return the unsettled lines that have no role yet, in order."""
+        return [line for line in self.lines if line in self.unsettled and line not in self.roles]
+
+    def widen_edges(self) -> None:
+        """Add the lines that have come to appear at an edge."""
+        for block in self.blocks:
+            for order in (block, block[::-1]):
+                for line in islice((line for line in order if line not in self.roles), _EDGE):
+                    self.edges.add(line)
+                    if line not in self.suspects:
+                        break
+
+    def propose(self, line: FigureLine, role: Role, *, is_sure: bool) -> None:
+        """Give a line a role that arithmetic allows, or put it in doubt if there is no second evidence."""
+        if is_sure or self._is_bold:
+            self.roles[line] = role
+        else:
+            self.doubt(line, role)
+
+    def doubt(self, line: FigureLine, role: Role) -> None:
+        """Note that a line may have ``role``; it still counts as an entry, even with ``is_bold``."""
+        self.doubts.setdefault(line, role)
+
+    def net(self) -> Decimal:
+        """Return the income less the expense of all lines that are taken as entries."""
+        return sum((line.flow for line in self.lines if line not in self.roles), _ZERO)
+
+    @property
+    def known_openings(self) -> tuple[Decimal, ...]:
+        """Return the balances that the table may start from, by what appears outside its lines."""
+        return self.facts.closings if self.facts.opening is None else (self.facts.opening,)
+
+    def is_plain_entry(self, line: FigureLine) -> bool:
+        """Return whether a voucher, or a verb of its own side, says that a line is an entry."""
+        return line.likeness is Likeness.CELLS or side_by_verb(line.label) == (
+            "income" if line.flow > 0 else "expense"
+        )
+
+    def closings(self, flow: Decimal) -> list[Decimal]:
+        """Return the closing that follows by ``flow`` from each opening that the table may have."""
+        stated = [line.sole_figure or _ZERO for line, role in self.roles.items() if role is Role.OPENING]
+        return [opening + flow for opening in ([sum(stated, _ZERO)] if stated else self.known_openings)]

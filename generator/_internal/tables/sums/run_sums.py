@@ -1,0 +1,185 @@
+"""Keeps running sums of a table's rows, and finds the range of rows that a total covers.
+
+A *line* is a sheet row with figures, an *entry* a line of data, and a *run* a range of consecutive entries.
+``facts`` holds what is known of the whole table. A line's ``as_total`` lists the ways (*readings*) in which
+its figures can be read as a total.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from decimal import Decimal
+from itertools import combinations
+from operator import add
+
+from generator._internal.formats.cells.row_words import Role, speaks_of_all
+from generator._internal.model.frozen import frozen
+from generator._internal.tables.rows.figure_line import (
+    GROSS,
+    NET,
+    Amounts,
+    FigureLine,
+    TableFacts,
+)
+
+_ZERO = Decimal(0)
+_SLACK = "slack"
+# A position in the table: the number of entries before it, and their sums.
+_Checkpoint = tuple[int, tuple[Decimal, ...]]
+
+
+@frozen
+class Run:
+    """The entries from ``start`` to ``end``, their sums, and what a total states of them."""
+
+    entries: Sequence[FigureLine]
+    start: int
+    end: int
+    counted: Amounts
+    stated: Amounts
+
+    @property
+    def size(self) -> int:
+        """Return how many entries the run has."""
+        return self.end - self.start
+
+    @property
+    def lines(self) -> Sequence[FigureLine]:
+        """Return the entries of the run."""
+        return self.entries[self.start : self.end]
+
+    def terms(self) -> Iterator[FigureLine]:
+        """Yield the entries that count towards the total, the nearest first."""
+        is_of_both = NET in self.stated or GROSS in self.stated
+        for index in reversed(range(self.start, self.end)):
+            line = self.entries[index]
+            if line.flow if is_of_both else any(map(line.amounts.get, self.stated)):
+                yield line
+
+    def differing(self) -> list[str]:
+        """Return the columns in which the total and the entries differ."""
+        slack = self.counted[_SLACK]
+        return [name for name, amount in self.stated.items() if abs(amount - self.counted[name]) > slack]
+
+
+class RunSums:
+    """The sums of the entries so far, with the places at which a total's run may begin."""
+
+    def __init__(self, facts: TableFacts) -> None:
+        self._facts = facts
+        self._names = (*facts.names, NET, GROSS, _SLACK)
+        self._indexes = {name: index for index, name in enumerate(self._names)}
+        self._entries: list[FigureLine] = []
+        self._current: _Checkpoint = (0, (_ZERO,) * len(self._names))
+        self._top = self._account = self._level = self._section = self._group = self._day = self._current
+        self._second = self._current
+        self._before_each: list[_Checkpoint] = []
+        self._by_label: dict[str, _Checkpoint] = {}
+        self._last: tuple[tuple[str, ...], str] = ((), "")
+        # A total of a two-sided sheet includes the opening or the closing; that of a later page, 承前页.
+        self._extras: dict[Role, Amounts] = {}
+        if facts.sides and facts.opening is not None:
+            self._extras[Role.OPENING] = {facts.sides[0]: facts.opening, NET: facts.opening}
+
+    def add(self, line: FigureLine) -> None:
+        """Count an entry."""
+        if line.section != self._last[0]:
+            self._group = self._current
+        if line.day and line.day != self._last[1]:
+            self._day = self._current
+        self._last = (line.section, line.day or self._last[1])
+        amounts = [line.amounts.get(name, _ZERO) for name in self._facts.names]
+        gross = sum(amounts, _ZERO)
+        self._entries.append(line)
+        self._before_each.append(self._current)
+        self._current = (
+            len(self._entries),
+            tuple(map(add, self._current[1], (*amounts, line.flow, gross, line.slack))),
+        )
+        if not line.likeness:
+            self._by_label[line.label] = self._current
+            # The first line may be a total that is not yet known as one.
+            self._second = self._current if len(self._entries) == 1 else self._second
+
+    def pass_by(self, line: FigureLine, role: Role) -> None:
+        """Note a line that is no entry: the next run may begin behind it."""
+        sides, figure = self._facts.sides, line.sole_figure
+        if role in (Role.OPENING, Role.CLOSING) and sides and figure and line.figure:
+            is_opening = role is Role.OPENING
+            self._extras[role] = {sides[not is_opening]: figure, NET: figure if is_opening else -figure}
+        if role in (Role.OPENING, Role.CARRIED) and not self._entries and line.amounts:
+            self._extras[Role.CARRIED] = line.amounts
+        if role is Role.OPENING:
+            self._account = self._current
+        if role is Role.TOTAL and self._section is self._current:
+            self._level = self._current
+        if role in (Role.TOTAL, Role.CARRIED):
+            self._section = self._by_label[line.label] = self._current
+
+    def fit(self, line: FigureLine, *, is_last: bool, readings: int | None = None) -> Run | None:
+        """Return the run whose sums ``line`` states, by its first ``readings``, or by any.
+
+        ``is_last`` means that no entry follows the line.
+        """
+        for stated in line.as_total[:readings]:
+            for run in self.runs(line, stated, is_last=is_last):
+                if not run.differing() or self._fits_with_extras(run):
+                    return run
+            # A subtotal that the clerk points out may begin anywhere.
+            if line.is_answered and not is_last:
+                tails = self._runs_from(reversed(self._before_each[:-1]), stated)
+                if tail := next((run for run in tails if not run.differing()), None):
+                    return tail
+        is_nil = line.worded and line.as_total and not any(line.as_total[0].values())
+        if is_nil and self._section is self._current:
+            return Run(self._entries, 0, 0, dict.fromkeys(self._names, _ZERO), line.as_total[0])
+        return None
+
+    def runs(self, line: FigureLine, stated: Amounts, *, is_last: bool) -> Iterator[Run]:
+        """Return the runs that a total in this place may be of, the likeliest first."""
+        starts = [self._by_label.get(line.label, self._level), self._level, self._account, self._top]
+        # 合计 below the last entry is wrong if it leaves out the first rows, or the first group.
+        if not (is_last and speaks_of_all(line.label)):
+            starts = [self._section, *starts, self._group, self._day]
+        if line.worded is None and not self._facts.sides:
+            starts.append(self._second)
+        return self._runs_from(starts, stated)
+
+    def _runs_from(self, starts: Iterable[_Checkpoint], stated: Amounts) -> Iterator[Run]:
+        end, end_sums = self._current
+        positions = {name: self._indexes[name] for name in (*stated, _SLACK)}
+        for start, start_sums in dict(starts).items():
+            if start < end:
+                counted = {name: end_sums[index] - start_sums[index] for name, index in positions.items()}
+                yield Run(self._entries, start, end, counted, stated)
+
+    def is_near(self, line: FigureLine) -> bool:
+        """Return whether a line is within a sixth of the sum of two or more entries before it."""
+        return any(
+            run.size > 1 and 6 * abs(amount - run.counted[name]) <= run.counted[name] and amount
+            for stated in line.as_total[:1]
+            for run in self.runs(line, stated, is_last=False)
+            for name, amount in list(stated.items())[:1]
+        )
+
+    def whole(self, stated: Amounts) -> Run:
+        """Return the run of all entries so far."""
+        return Run(
+            self._entries, 0, self._current[0], dict(zip(self._names, self._current[1], strict=True)), stated
+        )
+
+    def fit_whole(self, line: FigureLine) -> Run | None:
+        """Return the run of all entries if ``line`` states its sums."""
+        runs = map(self.whole, line.as_total)
+        return next((run for run in runs if not run.differing() or self._fits_with_extras(run)), None)
+
+    def _fits_with_extras(self, run: Run) -> bool:
+        differing = run.differing() if self._extras else ()
+        return bool(differing) and any(
+            all(
+                run.stated[name] == run.counted[name] + sum(extra.get(name, _ZERO) for extra in extras)
+                for name in differing
+            )
+            for size in (1, 2)
+            for extras in combinations(self._extras.values(), size)
+        )

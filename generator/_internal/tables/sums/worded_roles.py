@@ -1,0 +1,125 @@
+"""Guesses each row's role (entry, total, balance) from its text, before any sum is tested.
+
+A *line* is a sheet row with figures; it is *bare* if it lacks the date or number that entries have. A *part*
+is a line that breaks down the line above it (其中, "of which"). ``facts`` holds what is known of the whole
+table.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from functools import partial
+from itertools import accumulate, takewhile
+
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.tables.rows.figure_line import FigureLine, Likeness, TableFacts
+from generator._internal.tables.sums.balance_chain import BalanceChain
+from generator._internal.tables.sums.check_totals import in_blocks
+
+Roles = dict[FigureLine, Role]
+_MAX_BREAKDOWN_ROWS = 30
+
+
+def roles_by_words(
+    lines: Sequence[FigureLine], facts: TableFacts, chain: BalanceChain
+) -> tuple[Roles, Roles]:
+    """Return the roles of the lines that are plainly no entries, and the lines that may be parts."""
+    roles: Roles = {}
+    begun: set[tuple[str, ...]] = set()
+    for line, below in zip(lines, [*lines[1:], *lines[-1:]], strict=True):
+        role = line.worded or (_role_by_appearance(line, chain) if facts.is_searched else None)
+        if role is Role.CARRIED and not begun and line.balance is not None and not line.amounts:
+            role = Role.OPENING  # 承前页 on the first line
+        if (
+            role is Role.CLOSING
+            and not begun
+            and below in chain.moving
+            and line.balance == _balance_before(below)
+        ):
+            role = Role.OPENING  # 8月底结余 above September's entries
+        if role is Role.BALANCE:
+            is_known = line.sole_figure in facts.closings
+            is_first = line.series not in begun and (any(line.series) or not begun)
+            role = (
+                Role.OPENING
+                if is_first or (is_known and Role.OPENING not in roles.values())
+                else Role.CLOSING
+            )
+        if role is Role.CLOSING and line.figure and line.balance and line.figure != line.balance:
+            role = Role.TOTAL
+        if role in (None, Role.ENTRY, Role.OPENING):
+            begun.add(line.series)
+        if role not in (None, Role.ENTRY):
+            roles[line] = role
+    doubts: Roles = {}
+    for block in in_blocks(lines) if facts.is_searched else ():
+        _find_breakdowns(block, roles, doubts, chain)
+        _doubt_orphans(block, roles, doubts)
+    return roles, doubts
+
+
+def _balance_before(line: FigureLine) -> Decimal:
+    return (line.balance or Decimal(0)) - line.flow
+
+
+def _role_by_appearance(line: FigureLine, chain: BalanceChain) -> Role | None:
+    if line in chain.moving or line.likeness is Likeness.CELLS:
+        return None
+    if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
+        return line.hint if line.hint in (Role.OPENING, Role.CLOSING) else Role.BALANCE
+    return line.hint if line.is_bare or line in chain.still or line.hint is Role.PART else None
+
+
+def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> None:
+    """Put in doubt a line that calls itself a part, but only by its number, or does not fit its whole."""
+    whole, entry = Decimal(0), None
+    for line in block:
+        if roles.get(line) is not Role.PART:
+            whole = max(map(abs, (*line.amounts.values(), line.balance or Decimal(0))))
+            entry = None if line in roles or line.is_bare else line
+        elif line.worded is None and (
+            line.may_be_entry or abs(line.figure or Decimal(0)) > whole or _stands_apart(line, entry)
+        ):
+            doubts[line] = roles.pop(line)
+
+
+def _stands_apart(line: FigureLine, entry: FigureLine | None) -> bool:
+    """Return whether a line is on the other side of the ledger than ``entry``, or of another day."""
+    if entry is None:
+        return False
+    return line.flow * entry.flow < 0 or bool(line.day and entry.day and line.day != entry.day)
+
+
+def _find_breakdowns(block: Sequence[FigureLine], roles: Roles, doubts: Roles, chain: BalanceChain) -> None:
+    """Find the bare lines below a line that add up to it. Only 其中 makes them its parts for certain."""
+
+    def may_be_part(line: FigureLine, whole: FigureLine) -> bool:
+        # 整治费, and below it on the same day 人工费 and 材料费, without a voucher of their own.
+        is_like_part = (
+            bool(whole.flow) and line.day == whole.day != "" and line.voucher in ("", whole.voucher)
+        )
+        # Below 本月结余 and 其中：现金, 银行存款 is no closing of its own.
+        is_open = line not in roles or roles[line] is roles.get(whole) is Role.CLOSING
+        is_free = line.worded is None and is_open and line not in chain.moving
+        return bool(line.figure) and (
+            roles.get(line) is Role.PART or (is_free and (line.is_bare or is_like_part))
+        )
+
+    for index, whole in enumerate(block[:-1]):
+        figure, first = whole.figure or whole.balance, block[index + 1]
+        is_worded = roles.get(first) is Role.PART
+        if not figure or roles.get(whole) is Role.PART or not may_be_part(first, whole):
+            continue
+        if not is_worded and (whole in roles or whole.is_bare or whole.is_summary):
+            continue
+        below = list(
+            takewhile(partial(may_be_part, whole=whole), block[index + 1 : index + 1 + _MAX_BREAKDOWN_ROWS])
+        )
+        sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
+        is_exact = abs(figure) in sums
+        parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]
+        if is_worded and is_exact:
+            roles.update(dict.fromkeys(parts, Role.PART))
+        elif is_worded or (is_exact and len(parts) > 1 and all(p.flow * whole.flow >= 0 for p in parts)):
+            doubts.update({line: Role.PART for line in parts if line not in roles})

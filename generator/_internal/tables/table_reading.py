@@ -1,0 +1,69 @@
+"""One table of a sheet while it is read: what every step takes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+
+from generator._internal.formats.cells.cell_parser import ParseOptions
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import TableSchema
+from generator._internal.model.period import Period
+from generator._internal.tables.answers import Answers
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
+from generator._internal.tables.columns.column_plan import ColumnPlan
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.layouts.sheet_units import SheetUnit
+from generator._internal.tables.rows.row_records import Record, TableRows
+
+
+@dataclass
+class TableReading:
+    """A table in the clerk's ``grid``; steps mend its cells in ``filled``, from which ``rows`` are read.
+
+    ``span`` is the first and last day of its ``period``, or of several.
+    """
+
+    grid: Grid
+    filled: Grid
+    table: SheetTable
+    titles: Sequence[str]
+    schema: TableSchema
+    period: Period | None
+    span: tuple[date, date] | None
+    plan: ColumnPlan
+    answers: Answers
+    reporter: FindingFactory
+    options: ParseOptions
+    unit: SheetUnit
+    rows: TableRows = field(default_factory=TableRows)
+
+    @property
+    def records(self) -> list[Record]:
+        """Return the records read so far."""
+        return self.rows.records
+
+    @property
+    def answered(self) -> Collection[int]:
+        """Return the rows that the clerk has confirmed."""
+        return self.answers.answered
+
+    def texts(self, record: Record, heading: re.Pattern[str]) -> dict[HeadingLabel, str]:
+        """Return what the sheet says of a record under each heading that matches."""
+        block, cells = self.plan.blocks[record.block], self.grid.rows[record.row]
+        labels = (label for label in self.table.heading.labels if block.first <= label.column <= block.last)
+        return {
+            label: normalise_label(cells[label.column].text) for label in labels if heading.search(label.text)
+        }
+
+    def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
+        """Return a question at a record's cell in the column ``name``, or at its first if that was added."""
+        block = self.plan.blocks[record.block]
+        column = block.column_of(name)
+        index = column.index if column is not None and column.index <= block.last else block.first
+        cell = answer_address(self.reporter.sheet, record.row, index)
+        return self.reporter.finding(code, record.row, index, under=None, cell=cell, **facts)
