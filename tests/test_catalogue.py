@@ -121,7 +121,10 @@ _DATA_FOLDERS = (
     "checks/books/",
     "checks/bank_marks/",
     "workbooks/",
-    "records/saved/",
+    "records/titles.py",
+    "records/row_doubts.py",
+    "records/saved_table.py",
+    "records/committed_table.py",
     "tables/",
 )
 

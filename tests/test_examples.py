@@ -42,8 +42,9 @@ def test_every_code_has_exactly_one_home():
 
     on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
     of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/checks/test_links.py
+    after_upgrading = ["shown-doubt"]  # tests/released/test_misread_tables.py
 
-    assert sorted([*folders, *MAKERS, *on_request, *of_links]) == sorted(others)
+    assert sorted([*folders, *MAKERS, *on_request, *of_links, *after_upgrading]) == sorted(others)
 
 
 @pytest.mark.parametrize("code", examples("bad", ()))

@@ -12,7 +12,7 @@ from generator._internal.formats.cells.text_file import TextProblem, read_text_g
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.saved.saved_table import read_saved
+from generator._internal.records.committed_table import read_committed
 from generator._internal.records.table_reader import TableReader
 
 Cells = Sequence[str]
@@ -71,4 +71,4 @@ def _canonical(text: str, field: Field) -> str:
 
 def header_findings(header: Sequence[str], reader: TableReader, file: str) -> Iterator[Finding]:
     """Yield what is wrong with a heading whose every column has content."""
-    yield from read_saved(format_csv([header, ["2"] * len(header)]), file, reader).findings
+    yield from read_committed(format_csv([header, ["2"] * len(header)]), file, reader).findings

@@ -29,7 +29,7 @@ class ReadContext(row_records.ReadContext):
     def __init__(
         self,
         grid: Grid,
-        item: DisclosureItem,
+        item: Any,
         options: Any,
         constants: Any,
         added: Any,

@@ -69,6 +69,12 @@ def test_the_same_thing_twice_is_shown_at_each_row_after_the_first():
     assert [finding.message for finding in findings] == ["本行的日期、事项与第 2 行相同"] * 2
 
 
+def test_two_amounts_of_nothing_are_no_repetition():
+    table = read("事项 收入:number", "甲,0.00", "甲,0.00")
+
+    assert findings_of("repeated", {"columns": ["事项", "收入"]}, table) == []
+
+
 def test_a_repeated_person_is_not_named():
     table = read("户主 事由", "甲氏青松,甲", "甲氏青松,甲", private=["户主"])
 

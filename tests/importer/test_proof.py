@@ -381,7 +381,6 @@ def test_two_units_for_one_column_are_asked_about():
 @pytest.mark.parametrize(
     ("heading", "rows"),
     [
-        ("日期|摘要|借方|贷方", ("10-09|收承包费||6000", "10-20|付电费|1600|")),
         ("交易日期|摘要|借方发生额|贷方发生额|对方户名", ("10-09|甲||6000|某场", "10-20|乙|1600||某队")),
         ("日期|摘要|借方|贷方|余额", ("10-09|甲||6000|136396.47", "10-20|乙|1600||134796.47")),
         ("日期|摘要|借方|贷方", ("10-09|收承包费|6000|", "10-20|付电费||1600")),
@@ -391,10 +390,19 @@ def test_debit_and_credit_are_read_in_the_sense_that_the_sheet_shows(heading: st
     assert column(sheet(LEDGER, heading, *rows), "收入") == ["6000.00", ""]
 
 
-def test_debit_and_credit_are_asked_about_where_nothing_shows_their_sense():
-    report = sheet(LEDGER, "日期|摘要|借方|贷方", "10-09|甲||6000", "10-20|乙|1600|")
+@pytest.mark.parametrize(("credit", "debit"), [("甲", "乙"), ("收承包费", "付电费")])
+def test_debit_and_credit_are_asked_about_where_no_balance_or_title_shows_their_sense(
+    credit: str, debit: str
+):
+    report = sheet(LEDGER, "日期|摘要|借方|贷方", f"10-09|{credit}||6000", f"10-20|{debit}|1600|")
 
     assert errors(report) == ["C2:sheet-sides-open", "D2:sheet-sides-open"]
+
+
+def test_an_entry_on_both_sides_must_be_split():
+    report = sheet(LEDGER, *PLAIN, "10-21|代收代付水费|70|90", rows={("表.xlsx", "Sheet1", "C6"): Role.ENTRY})
+
+    assert [code.partition(":")[2] for code in errors(report)] == ["sheet-amount-both"]
 
 
 def test_every_filled_cell_has_exactly_one_fate():

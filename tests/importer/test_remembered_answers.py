@@ -122,7 +122,7 @@ def test_the_counter_account_decides_or_narrows_the_choice(row, category, is_sur
     ("amounts", "code"),
     [
         ([None, "三百多"], "sheet-amount"),
-        ([100, 100], "sheet-amount-both"),
+        ([100, 100], "sheet-row-doubt"),
         ([None, None], "sheet-amount-absent"),
         ([None, 0], "sheet-amount-absent"),
     ],

@@ -99,6 +99,9 @@ def test_a_register_saved_in_any_way_has_the_same_lines():
         HEAD + ROWS + "以上账目如有疑问，请于7日内反映。,,,\n",
         (HEAD + ROWS).replace(",", "，"),
         (HEAD + ROWS).replace(",", ";").replace(".5", ",5"),
+        HEAD
+        + ROWS.replace("5000", "0.5").replace("800", "0.08").replace("320.5", "0.03205")
+        + "注：金额单位为万元\n",
         HEAD.replace("收入", "收入（万元）") + ROWS.replace("5000", "0.5").replace("800", "0.08"),
         "柳河镇杨柳村10月份收支\n填报日期：2026年11月3日\n" + HEAD + ROWS + "制表人：,报账员,审核：,主任\n",
         "2026年10月农村集体财务收支\n" + HEAD + ROWS + "\n如有疑问请向监委会反映\n",
@@ -119,10 +122,10 @@ def test_a_ledger_of_four_columns_has_its_opening_and_its_entries(text: str):
 @pytest.mark.parametrize(
     "summary", ["电费合计", "上缴结余资金", "工资总额", "收回上年结余", "还上年余款", "剩余款"]
 )
-def test_an_entry_that_is_worded_like_a_total_or_a_balance_stays(summary: str):
-    table, findings = ledger(f"{HEAD}{ROWS}2026-10-21,{summary},,320.5\n")
+def test_an_entry_that_is_worded_like_a_total_or_a_balance_and_is_neither_stays(summary: str):
+    table, findings = ledger(f"{HEAD}{ROWS}2026-10-21,{summary},,79.5\n2026-10-25,买纸,,10\n")
 
-    assert (findings, sum(table.amounts("支出"))) == ([], 641)
+    assert (findings, sum(table.amounts("支出"))) == ([], 410)
 
 
 @pytest.mark.parametrize(
@@ -135,16 +138,14 @@ def test_an_entry_that_is_worded_like_a_total_or_a_balance_stays(summary: str):
         (HEAD + ROWS.replace("800", "1.800"), (3, "cell-number-form")),
         (HEAD + ROWS.replace("2026-10-08", "03/04/2026"), (3, "date-ambiguous")),
         (HEAD + ROWS.replace("2026-10-20", "10.2"), (4, "date-ambiguous")),
-        (HEAD + ROWS + ",买纸,,\n", (5, "cell-required")),
-        (HEAD + ROWS + ",全年累计利息,36,\n", (5, "cell-required")),
+        (HEAD + ROWS + ",买纸,,\n", (5, "row-unread")),
+        (HEAD + ROWS + ",全年累计利息,36,\n", (5, "row-doubt")),
+        (HEAD + ROWS + "2026-10-21,电费合计,,320.5\n", (5, "row-doubt")),
         (HEAD + ROWS + ",本月结余,5000,\n", (5, "total-wrong")),
-        (HEAD + ROWS + "制表人：报账员\n2026-10-21,买纸,,5\n", (5, "row-unread")),
         ("2026-10-02,买纸,,5\n" + HEAD + ROWS, (1, "row-unread")),
         ("2026年10月1日至10月20日收支\n" + HEAD + ROWS, (1, "title-period")),
         ("柳河镇桃园村收支\n" + HEAD + ROWS, (1, "title-village")),
-        (HEAD + ROWS + "注：金额单位为万元\n", (5, "title-unit")),
-        ("日期,摘要,类型,金额\n2026-10-08,收承包费,收,800\n", (1, "header-unknown")),
-        ("收入项目,金额,支出项目,金额\n承包费,800,修水渠,320\n", (1, "header-duplicate")),
+        ("收入项目,金额,支出项目,金额\n承包费,800,修水渠,320\n", (1, "header-missing")),
     ],
 )
 def test_a_file_without_one_reading_gets_one_finding_at_its_own_line(text: str, finding: tuple[int, str]):

@@ -61,8 +61,8 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
         ("", [(None, None, "file-empty")]),
         ("\n\n,,\n", [(None, None, "file-empty")]),
         ("号,日期,金额\n", [(1, None, "rows-missing")]),
-        ("号,日期,金额,\n1,,,甲\n", [(1, None, "header-unknown")]),
-        ("号；日期；金额\n1；；\n", [(1, None, "header-absent")]),
+        ("号,日期,金额,\n1,,,甲\n", [(2, None, "sheet-cell-outside")]),
+        ("号/日期/金额\n1//\n", [(1, None, "header-absent")]),
     ],
 )
 def test_an_error_is_found_at_its_row_and_column(text: str, found: list[tuple[object, ...]]):
@@ -84,7 +84,7 @@ def test_a_key_of_several_columns_repeats_only_as_a_whole():
 
 
 def test_an_empty_key_is_missing_and_not_repeated():
-    assert read("号,日期,金额\n,2026-01-01,\n,2026-01-02,\n") == [
+    assert read("号,日期,金额\n,2026-01-01,5\n,2026-01-02,6\n") == [
         (2, "号", "cell-required"),
         (3, "号", "cell-required"),
     ]

@@ -31,6 +31,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import WAIVED, Package, Publication, Resource, postings_of
+from generator._internal.records.row_doubts import BESIDE_THE_ROWS
 
 _ONE_DAY = timedelta(days=1)
 
@@ -119,12 +120,20 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
         if field.privacy in ("surname", "hidden"):
             yield Finding.of("privacy-unused", Place(resource.path, None, field.name))
     totals = () if has_error else stray_total_findings(resource)
-    for finding in (*form_findings(resource), *totals, *check_resource(resource, context, across=False)):
+    # A wrong total or a column too many leaves the rows as they are, so their faults are told at once.
+    is_judged = has_error and all(one.code in BESIDE_THE_ROWS for one in resource.findings if one.is_error)
+    rows = replace(resource, findings=()) if is_judged and _has_all_derived(resource) else resource
+    for finding in (*form_findings(resource), *totals, *check_resource(rows, context, across=False)):
         has_error |= finding.is_error
         yield finding
     # For a list that is already held back, a stale commitment would only repeat the error.
     if not has_error:
         yield from commitment_findings(resource)
+
+
+def _has_all_derived(resource: Resource) -> bool:
+    table = resource.table
+    return all(None not in table.column(field.name) for field in table.schema.fields if field.is_derived)
 
 
 def _missing_lists(obligations: Iterable[Obligation], config: CountyConfig) -> Iterator[Finding]:

@@ -147,7 +147,8 @@ class Repeated(Rule):
         seen: dict[Series, int] = {}
         for index in self._candidates(rows):
             key = tuple([column[index] for column in columns])
-            if None not in key and (first := seen.setdefault(key, index)) != index:
+            # A bank writes 0.00 on the side that it does not use.
+            if None not in key and key[-1] != 0 and (first := seen.setdefault(key, index)) != index:
                 message_args = {"columns": "、".join(self.columns), "line": table.line_of(first, name)}
                 yield Finding.of("repeated", rows.place(index, name), **message_args)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import field, replace
 from datetime import date
 from decimal import Decimal
@@ -183,6 +183,8 @@ class Package:
     bank_files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
     # The private file of links that were stated after publication.
     links: bytes = field(default=b"", repr=False)
+    # The resources whose very bytes have been on the site.
+    shown: Container[Resource] = field(default=(), repr=False, compare=False)
 
     def of_item(self, item: str) -> list[Resource]:
         """Return the item's resources, oldest first."""

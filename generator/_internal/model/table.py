@@ -28,7 +28,7 @@ class Table:
     ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
     others. In the columns ``unstated`` it leaves cells to their default, or gives no closing
     balance. ``written`` is None if the file has the canonical form; of a list it keeps the file's own
-    spelling, over which older seals were made.
+    spelling, over which older seals were made. A ledger that ``states_opening`` does so in a title or note.
     """
 
     schema: TableSchema
@@ -39,6 +39,7 @@ class Table:
     is_completed: bool = False
     unstated: frozenset[str] = frozenset()
     written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
+    states_opening: bool = field(default=False, compare=False)
 
     def line_of(self, index: int, name: str) -> int:
         """Return the line on which the cell of row ``index`` in column ``name`` stands."""

@@ -5,41 +5,68 @@ from __future__ import annotations
 import csv
 import io
 import re
+from collections.abc import Mapping, Sequence
 from itertools import islice
 
+from generator._internal.formats.cells.amounts import number_form
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT
 from generator._internal.formats.cells.text_file import ROW_LIMIT
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
-from generator._internal.records.column_parsers import CELL_LIMIT, number_form
 from generator._internal.records.table_reader import TableReader
 from generator._internal.system.lazy_regex import lazy_regex
 
 # What a valid cell may hold and the reader would still change: spaces at its ends, or the word of a total.
 _SPACES = "\t\u3000\xa0"
 _SPACE_AT_END = lazy_regex(r' (?:[,"\r\n]|$|(?<=[,"\n] ))')
-_TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)")
+_TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)|[月日]结,")
+_LEDGER_ROLES = ("income", "expense", "category")
 _DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
 # Free text, unless a spreadsheet has made a date of it.
 _TEXT = r'(?![0-9]{4}[/年][0-9/月日]+(?:,|$)|[A-Z][a-z]{2}-)[^,"]+'
 
 
-def read_canonical(text: str, file: str, reader: TableReader) -> tuple[Table, list[Finding]] | None:
-    """Return a table whose form and cells are plainly canonical; None if it needs a closer look."""
+def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None:
+    """Return the columns of a file with the schema's own heading, in which every row is plainly a record."""
     schema = reader.schema
     header = tuple(text[: text.find("\n")].removesuffix("\r").split(","))
     if header not in reader.right_headers:
         if header != tuple(field.name for field in schema.columns_of(header)):
             return None
         reader.right_headers.add(header)
-    if _has_spaces_or_totals(text, schema) or (plain := _plain_columns(text)) is None:
+    if _has_spaces_or_totals(text, schema) or (plain := _split_columns(text)) is None:
         return None
     texts = dict(zip(*plain, strict=True))
+    return None if schema.rows.accounts is not None and _may_hold_sums(texts, schema) else texts
+
+
+def read_canonical(
+    texts: Mapping[str, Sequence[str]], file: str, reader: TableReader
+) -> tuple[Table, list[Finding]] | None:
+    """Return the table of plain columns whose cells are all canonical; None if one needs a closer look."""
+    schema = reader.schema
     if schema.rows.monthly_items is not None and _DATE_FOR_PERIOD.search(",".join(texts["期间"])):
         return None
     if any(field.default in texts.get(field.name, ()) for field in schema.fields if field.default):
         return None
-    return reader.read_plain(texts, range(2, len(texts[header[0]]) + 2), file)
+    return reader.read_plain(texts, range(2, len(next(iter(texts.values()))) + 2), file)
+
+
+def _may_hold_sums(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
+    """Return whether a row of a ledger has no category, or fills both sides."""
+    income, expense, category = (texts.get(schema.name_of(role) or "", ()) for role in _LEDGER_ROLES)
+    if (
+        not category
+        or "" in category
+        or schema.field_named(schema.name_of("category") or "").default in category
+    ):
+        return True
+    return any(
+        first.strip("0.") and other.strip("0.")
+        for first, other in zip(income, expense, strict=False)
+        if first and other
+    )
 
 
 def looks_canonical(text: str, schema: TableSchema) -> bool:
@@ -71,11 +98,11 @@ def _cell_form(field: Field) -> str:
 def _has_spaces_or_totals(text: str, schema: TableSchema) -> bool:
     if any(space in text for space in _SPACES) or (" " in text and _SPACE_AT_END.search(text)):
         return True
-    may_have_total = not schema.rows.has_totals and "计" in text
+    may_have_total = not schema.rows.has_totals and ("计" in text or "结," in text)
     return may_have_total and _TOTAL.search(text, text.find("\n")) is not None
 
 
-def _plain_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
+def _split_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
     """Return header and columns of a simple table; None for any other.
 
     A simple table has no blank lines, and the same number of cells in every line.

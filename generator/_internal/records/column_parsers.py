@@ -8,10 +8,16 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.formats.cells.damaged_text import FORMULA_IN_LINES, damage_of, has_traces, has_unseen
+from generator._internal.formats.cells.amounts import number_form
+from generator._internal.formats.cells.damaged_text import (
+    CELL_LIMIT,
+    FORMULA_IN_LINES,
+    damage_of,
+    has_traces,
+    has_unseen,
+)
 from generator._internal.model.item import Field
 
-CELL_LIMIT = 5_000
 # The most parsed texts that one column caches; a fuller cache is emptied.
 KEPT = 8_192
 _SUPPORTED_CONSTRAINTS = {
@@ -123,17 +129,6 @@ def _texts(field: Field) -> _Values:
         return texts
 
     return values
-
-
-def number_form(field: Field) -> re.Pattern[str]:
-    """Return the plain decimal that ``field`` accepts: ASCII digits, no exponent, no separators."""
-    fraction = r"(?:\.[0-9]{1,8})?"
-    if field.type == "integer":
-        fraction = ""
-    elif field.step is not None and field.step == Decimal(1).scaleb(int(field.step.as_tuple().exponent)):
-        decimals = -int(field.step.as_tuple().exponent)
-        fraction = rf"(?:\.[0-9]{{1,{decimals}}})?" if decimals > 0 else ""
-    return re.compile(rf"-?(?:0|[1-9][0-9]{{0,14}}){fraction}")
 
 
 def _numbers(field: Field) -> _Values:

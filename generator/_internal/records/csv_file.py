@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 import csv
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
-from generator._internal.records.canonical_form import read_canonical
+from generator._internal.records.canonical_form import plain_columns, read_canonical
+from generator._internal.records.row_doubts import OF_A_COLUMN, as_reminder
 from generator._internal.records.source_file import SIZE_LIMIT
 from generator._internal.records.table_reader import TableReader
 
 if TYPE_CHECKING:
-    from generator._internal.records.saved.saved_table import SavedTable
+    from generator._internal.records.saved_table import SavedTable
 
 _DOS_END = "\x1a"
+# The errors that a row ceases to have if it is taken for an entry.
+_QUESTIONS = ("row-doubt", "row-unread", "total-wrong")
 # Our own limit reports a long cell at its position; the library's limit would abort the whole file.
 csv.field_size_limit(SIZE_LIMIT)
 
@@ -33,24 +37,66 @@ def read_csv(
     if isinstance(decoded, Finding):
         return Table.empty(reader.schema), [decoded]
     text, is_utf8 = decoded
-    if is_utf8 and (found := read_canonical(text, file, reader)):
+    plain = plain_columns(text, reader)
+    if is_utf8 and plain and (found := read_canonical(plain, file, reader)):
         return found
-    saved = _read_saved(text, file, reader, village)
+    if plain and (saved := _respelt(plain, file, reader)):
+        found = _validated(saved, file, reader, is_utf8=is_utf8)
+        if not _has_error(found[1]):
+            return found
+    return _validated(_read_saved(text, file, reader, village), file, reader, is_utf8=is_utf8)
+
+
+def read_as_shown(
+    content: bytes, file: str, reader: TableReader, village: Village
+) -> tuple[Table, list[Finding]] | None:
+    """Return a table as the site showed it before its rows raised questions; None if it has other errors.
+
+    Each doubtful row is an entry, and each question a reminder.
+    """
+    text = decode_csv(content, file)
+    if isinstance(text, Finding):
+        return None
+    asked = _read_saved(text, file, reader, village)
+    errors = [finding for finding in asked.findings if finding.is_error]
+    if not errors or not all(finding.code in _QUESTIONS or finding.code in SHEETS for finding in errors):
+        return None
+    reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
+    lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]
+    for saved in (_read_saved(text, file, reader, village, lines), asked):
+        found = _validated(replace(saved, findings=reminders), file, reader, is_utf8=False)
+        if not _has_error(found[1]):
+            return found
+    return None
+
+
+def _validated(
+    saved: SavedTable, file: str, reader: TableReader, *, is_utf8: bool
+) -> tuple[Table, list[Finding]]:
     table, findings = Table.empty(reader.schema), list(saved.findings)
     if saved.lines:
         table, cell_findings = _read_columns(saved.columns, saved.lines, file, reader)
-        findings += cell_findings
+        # A question about a row or a column says more than its cells would.
+        lines = {finding.place.line for finding in findings if finding.code == "row-doubt"}
+        columns = {finding.place.column for finding in findings if finding.code in OF_A_COLUMN}
+        findings += (
+            one
+            for one in cell_findings
+            if not (one.code == "cell-required" and one.place.line in lines)
+            and one.place.column not in columns
+        )
     elif not _has_error(findings):
         findings.append(Finding.of("rows-missing", Place(file, 1)))
     if is_utf8 and saved.is_canonical:
         return table, findings
-    if is_utf8 and saved.written and _has_error(findings):
+    if is_utf8 and saved.written and _has_error(findings) and all(f.code != "row-doubt" for f in findings):
         # A file that is valid to the letter may be published already, and the checks judge it as it stands.
-        lines = range(2, len(next(iter(saved.written.values()))) + 2)
-        literal = _read_columns(saved.written, lines, file, reader)
+        written_lines = range(2, len(next(iter(saved.written.values()))) + 2)
+        literal = _read_columns(saved.written, written_lines, file, reader)
         if not _has_error(literal[1]) and not literal[0].unstated:
             return literal
-    return replace(table, written=(saved.written or {}) if reader.hides_values else {}), findings
+    written = (saved.written or {}) if reader.hides_values else {}
+    return replace(table, written=written, states_opening=saved.states_opening), findings
 
 
 def saved_table(content: bytes, schema: TableSchema, file: str = "") -> SavedTable | None:
@@ -78,11 +124,20 @@ def _has_error(findings: Sequence[Finding]) -> bool:
     return any(finding.is_error for finding in findings)
 
 
-def _read_saved(text: str, file: str, reader: TableReader, village: Village | None) -> SavedTable:
+def _respelt(texts: Mapping[str, Sequence[str]], file: str, reader: TableReader) -> SavedTable | None:
     # The parsers of spreadsheet cells are slow to load, and canonical files do not need them.
-    from generator._internal.records.saved.saved_table import read_saved
+    from generator._internal.records.saved_table import period_of, respelt_columns
 
-    return read_saved(text, file, reader, village)
+    return respelt_columns(texts, reader, period_of(file))
+
+
+def _read_saved(
+    text: str, file: str, reader: TableReader, village: Village | None, entries: Collection[int] = ()
+) -> SavedTable:
+    # So is the reader of tables, which plain files do not need.
+    from generator._internal.records.committed_table import read_committed
+
+    return read_committed(text, file, reader, village, entries)
 
 
 def _read_columns(

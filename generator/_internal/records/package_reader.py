@@ -15,17 +15,19 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.period import Period, read_stem
+from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import Package, PartyFile, Publication, Resource
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
-from generator._internal.records.csv_file import read_csv
+from generator._internal.records.csv_file import read_as_shown, read_csv
 from generator._internal.records.document_file import read_document
 from generator._internal.records.find_files import VillageFiles, list_files
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
+from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import PARTIES_SUFFIX, SourceFile
 from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
@@ -41,6 +43,7 @@ class PackageReader:
 
     def __init__(self, config: CountyConfig, *, reads_tables: bool = True) -> None:
         self._config, self._reads_tables = config, reads_tables
+        self._shown = ShownFiles(config.root / LOG)
         self._register = TableReader(config.catalogue.register.schema)
         self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
 
@@ -66,6 +69,7 @@ class PackageReader:
             else:
                 resources.append(resource)
         resources = self._with_commitments(village, resources, listing.commitments, findings)
+        resources = self._as_shown(resources, listing)
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
@@ -79,7 +83,17 @@ class PackageReader:
         links = _content(listing.links) if listing.links else b""
         findings += link_findings(links, listing.links.display_path) if listing.links else ()
         return Package(
-            village, apart, publications, tuple(findings), path, register, parties, marks, bank, links
+            village,
+            apart,
+            publications,
+            tuple(findings),
+            path,
+            register,
+            parties,
+            marks,
+            bank,
+            links,
+            self._shown,
         )
 
     def read_publications(self, village: Village) -> tuple[Publication, ...]:
@@ -91,7 +105,21 @@ class PackageReader:
         listing = list_files(village, self._config)
         found = [self._read_resource(village, file) for file in listing.files if file.is_private]
         lists = [resource for resource in found if isinstance(resource, Resource)]
-        return self._with_commitments(village, lists, listing.commitments, []) if lists else []
+        return self._as_shown(
+            self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing
+        )
+
+    def _as_shown(self, resources: list[Resource], listing: VillageFiles) -> list[Resource]:
+        """Return ``resources``, each table that was published before it raised a question as it was then."""
+        for index, one in enumerate(resources):
+            if not one.is_held_back or one.item.is_document or not (one.commitment or one in self._shown):
+                continue
+            content = next(_content(file) for file in listing.files if file.display_path == one.path)
+            found = read_as_shown(content, one.path, self._readers_of(one.item)[0], one.village)
+            # The log knows a list by its commitment, which says what was displayed.
+            if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):
+                resources[index] = replace(one, table=found[0], findings=tuple(found[1]))
+        return resources
 
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:
         if listing.publications is None:

@@ -8,13 +8,14 @@ from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN, damage_of
+from generator._internal.formats.cells.amounts import number_form
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator._internal.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TRUE_TEXTS, Field, TableSchema
 from generator._internal.model.table import ERASED, Table
-from generator._internal.records.column_parsers import CELL_LIMIT, ColumnParser, number_form
+from generator._internal.records.column_parsers import ColumnParser
 from generator._internal.records.frictionless_adapter import FrictionlessValidator
 
 if TYPE_CHECKING:

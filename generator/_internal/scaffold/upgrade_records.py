@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.check_village import check_tables
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.history.corrections.aspect_changes import totals_in
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_of
@@ -25,6 +27,7 @@ from generator._internal.model.list_commitment import commitment_of
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
+from generator._internal.model.shown_records import read_aspects
 from generator._internal.model.village import Village
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.records.commitment_file import commitment_text
@@ -32,17 +35,30 @@ from generator._internal.records.find_files import VillageFiles, list_files, wal
 from generator._internal.reports.county_check import CheckJob, CheckWorker
 from generator._internal.scaffold.stray_rows import without_stray_rows
 from generator._internal.scaffold.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
+from generator._internal.site.ledger_summary import is_money_table, summarise
+from generator._internal.site.village.shown_aspects import money_aspect
 from generator._internal.system.parallel_map import parallel_map
 
 _RULES = ("schemas/", "site_config/profiles/")
 
 
 @frozen
+class Reread:
+    """A table whose bytes read otherwise now, with its totals of income, expense and other amounts."""
+
+    path: str
+    logged: tuple[Decimal, Decimal, Decimal]
+    now: tuple[Decimal, Decimal, Decimal]
+
+
+@frozen
 class RecordsUpgrade:
-    """The records that an upgrade rewrites, and the errors that published records have after it."""
+    """The records that an upgrade rewrites or reads otherwise, and the new findings of published ones."""
 
     steps: tuple[UpgradeStep, ...] = ()
     errors: tuple[Finding, ...] = ()
+    reread: tuple[Reread, ...] = ()
+    doubts: tuple[Finding, ...] = ()
 
 
 def upgraded_config(root: Path, upgrade: Upgrade) -> CountyConfig:
@@ -71,6 +87,8 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
     return RecordsUpgrade(
         tuple(step for plan in plans for step in plan.steps),
         tuple(error for plan in plans for error in plan.errors),
+        tuple(table for plan in plans for table in plan.reread),
+        tuple(doubt for plan in plans for doubt in plan.doubts),
     )
 
 
@@ -93,7 +111,23 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
         findings = [f for r in held.values() if record_name(r) in published for f in r.findings]
         leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
         findings += (leak for leak in leaks if record_of(leak.place.file) in published)
-    return RecordsUpgrade(tuple(steps), tuple(finding for finding in findings if finding.is_error))
+    shown = [r for r in resources if not r.is_held_back and published.get(record_name(r)) == r.sha256]
+    return RecordsUpgrade(
+        tuple(steps),
+        tuple(finding for finding in findings if finding.is_error),
+        tuple(_reread(shown, logged)),
+        tuple(finding for r in resources for finding in r.findings if finding.code == "shown-doubt"),
+    )
+
+
+def _reread(shown: Sequence[Resource], logged: str) -> Iterator[Reread]:
+    """Yield each file as saved whose totals are not those that the log has for the same bytes."""
+    aspects = {record: text for line in logged_lines(logged) for record, text in line.shown.items()}
+    for resource in shown:
+        if resource.table.written is not None and (text := aspects.get(record_name(resource))):
+            money = money_aspect(resource, summarise(resource) if is_money_table(resource) else None)
+            if (before := totals_in(read_aspects(text))) != (now := totals_in({"money": money})):
+                yield Reread(resource.path, before, now)
 
 
 def _published(logged: str) -> Iterator[tuple[str, str]]:

@@ -49,6 +49,7 @@ class CellFinding:
     cell: str = ""
     file: str = ""
     is_routine: bool = False
+    is_unread: bool = False  # the cell itself is no number or date
 
     @property
     def is_read_back(self) -> bool:

@@ -51,12 +51,13 @@ def read_table(
         year=time.year,
         first_day=time.period.start if time.period else None,
         counts_from_1904=grid.counts_from_1904,
-        keeps_plain=is_export(grid, table, schema),
+        keeps_plain=answers.is_record or is_export(grid, table, schema),
         spellings=answers.spellings,
         suggested=answers.suggested,
+        has_semicolons=grid.separator == ";",
     )
     filled = with_label_values(widened(grid.with_cells(plan.cells), plan.added), plan)
-    filled = without_ditto_marks(filled, table.rows, plan.blocks)
+    filled = without_ditto_marks(filled, table.rows, plan.blocks, keeps_text=answers.is_record)
     reading = TableReading(
         grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit
     )

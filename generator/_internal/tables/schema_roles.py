@@ -44,3 +44,13 @@ def money_names(schema: TableSchema) -> tuple[str, ...]:
     """Return the columns that must add up to confirm a total: those of money, else all summable ones."""
     fields = added_up(schema)
     return tuple(c.name for c in [c for c in fields if c.unit == "元"] or fields)
+
+
+def is_needed(field: Field, schema: TableSchema) -> bool:
+    """Return whether every entry must state this field, since nothing else can give it."""
+    return field.is_required and not (field.is_derived or field.default or field.name == schema.rows.counter)
+
+
+def is_free_text(field: Field) -> bool:
+    """Return whether any words are a valid cell of ``field``."""
+    return field.type == "string" and not {"enum", "pattern"} & field.constraints.keys()

@@ -35,10 +35,18 @@ printf 'demo: "true"\nas_of: "2026-11-22"\n' >>site_config/county.yaml
 mkdir -p "$kept"
 
 if [ "$county" = ca2d3983-doubtful ]; then
-    # The release found nothing in these. It counted the last row of the first two as an entry.
+    # The release found nothing in these. It counted the last rows of yuejie and kucun as entries.
     cunwu new-village dong yuejie 月岭村 999901201000
     cunwu new-village dong kucun 库塘村 999901202000
     cunwu new-village dong zujin 竹径村 999901203000
+    cunwu new-village dong yongwan 永湾村 999901204000
+    ledger yongwan 2026-10 <<END
+日期,摘要,收入,支出
+2026-10-01,上月结转,2000,
+2026-10-08,收修路拨款,50000,
+2026-10-12,买水泥,,7000
+2026-10-20,村道工程款,,45000
+END
     ledger yuejie 2026-10 <<END
 日期,摘要,收入,支出
 2026-10-01,上月结转,52000,

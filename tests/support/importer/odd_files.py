@@ -107,10 +107,6 @@ def mixed() -> bytes:
     return text(PLAIN[:3]) + text(PLAIN[3:], encoding="gb18030")
 
 
-def chinese_commas() -> bytes:
-    return "日期，摘要，收入\n3月5日，修渠，5\n".encode()
-
-
 def big5() -> bytes:
     return "日期,摘要,收入,支出\r\n財務收支,繳納費用,鄉鎮辦公處,魚塘承包\r\n".encode("big5")
 
@@ -130,10 +126,10 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     "a bomb": ("表.xlsx", bomb, ":sheet-bomb"),
     "a million rows": ("表.xlsx", million_rows, ":sheet-too-large"),
     "a cell in the last corner": ("表.xlsx", far_cell, ":sheet-too-large"),
-    "a million lines of text": ("表.csv", lambda: b"a,b\n" * 1_000_000, "100000:rows-too-many"),
+    "a million lines of text": ("表.csv", lambda: b"a,b\n" * 1_000_000, "100001:rows-too-many"),
     "a line of a million cells": (
         "表.csv",
-        lambda: b"," * 1_000_000 + b"\n" + b"a,b\n" * 10,
+        lambda: b"," * 1_000_000 + b"a\n" + b"a,b\n" * 10,
         "2:sheet-too-large",
     ),
     "more bytes than are read": ("表.csv", lambda: b"a" * (33 << 20), ":file-too-large"),
@@ -164,10 +160,5 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     "bytes of no encoding": ("表.csv", lambda: b"a,b\r\n\xff\xff,1\r\n", "2:sheet-encoding"),
     "half of a UTF-16 character": ("表.txt", lambda: "青石村".encode("utf-16") + b"\x01", "1:sheet-encoding"),
     "a null byte in a text": ("表.csv", lambda: b"a,b\n1,2\n3,\0" + b"4\n5,6" * 20, "3:file-nul"),
-    "commas of Chinese": (
-        "表.csv",
-        chinese_commas,
-        "1:sheet-separator",
-    ),
     "quotes that do not close": ("表.csv", lambda: b'a,"b\r\n1,2\r\n', "1:csv-syntax"),
 }

@@ -172,7 +172,7 @@ def _new_accounts(
                 del absent[old]
                 if old[1] != flow.series:
                     yield _opening_finding("balance-renamed", table, flow, last_closing)
-            elif balances_known and not flow.is_declared:
+            elif balances_known and not (flow.is_declared or table.table.states_opening):
                 yield _opening_finding("opening-undeclared", table, flow)
             elif balances_known and before is not None and flow.opening_line in carried:
                 yield _opening_finding("balance-unknown", table, flow, period=before.title)

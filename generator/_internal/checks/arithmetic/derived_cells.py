@@ -18,7 +18,9 @@ from generator._internal.checks.arithmetic.derived_amounts import (
     derive_amounts,
     series_columns,
 )
+from generator._internal.checks.arithmetic.repeated_balances import repeated_balances, rows_like_balances
 from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
+from generator._internal.checks.arithmetic.unnamed_transfers import unnamed_transfers
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.messages import _
@@ -27,6 +29,7 @@ from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
+from generator._internal.records.row_doubts import BESIDE_THE_ROWS, as_reminder
 
 
 def complete_package(package: Package, held: Container[str] = ()) -> Package:
@@ -35,7 +38,7 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
     A cell that cannot be computed is an error of its table. ``held`` are the paths of the tables that the
     checks hold back.
     """
-    if not any(map(_has_empty_derived_cells, package.resources)):
+    if not any(one.table.unstated or _has_empty_derived_cells(one) for one in package.resources):
         return package
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
@@ -43,11 +46,14 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
 
 def complete_without_gaps(resources: Sequence[Resource]) -> list[Resource]:
     """Return ``resources``, in order of item and period, completed as if missing periods were empty."""
-    return [resource for resource, _amounts in _complete_all(resources, lambda _name: _AllPeriods())]
+    return [
+        resource
+        for resource, _amounts in _complete_all(resources, lambda _name: _Everything(), _Everything())
+    ]
 
 
-class _AllPeriods:
-    def __contains__(self, _period: object) -> bool:
+class _Everything:
+    def __contains__(self, _member: object) -> bool:
         return True
 
 
@@ -61,10 +67,14 @@ def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
     found = {}
     for resource, amounts in _complete_in_order(package):
         fields = {field.name: field for field in _derived_fields(resource.item)}
+        # Such a balance says that its row is an entry.
+        needed = set(rows_like_balances(resource, amounts))
         found[resource.path] = frozenset(
             (name, row)
             for (name, row), amount in amounts.items()
-            if amount is not None and resource.table.texts[name][row] == str(_typed(amount, fields[name]))
+            if amount is not None
+            and row not in needed
+            and resource.table.texts[name][row] == str(_typed(amount, fields[name]))
         )
     return found
 
@@ -92,19 +102,23 @@ def _complete_in_order(package: Package, held: Container[str] = ()) -> Iterator[
     return _complete_all(
         package.resources,
         lambda name: frozenset(read_stem(line.stem) for line in nil_lines(package, name)),
+        package.shown,
         held,
     )
 
 
 def _complete_all(
-    resources: Sequence[Resource], nil_of: Callable[[str], Nil], held: Container[str] = ()
+    resources: Sequence[Resource],
+    nil_of: Callable[[str], Nil],
+    shown: Container[Resource],
+    held: Container[str] = (),
 ) -> Iterator[tuple[Resource, Amounts]]:
     groups = [list(group) for _name, group in groupby(resources, key=lambda entry: entry.item.name)]
     others: dict[str, Sequence[Resource]] = {}
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
-        done = list(_complete_item(group, nil_of(name), others, held))
+        done = list(_complete_item(group, nil_of(name), others, held, shown))
         yield from ((resource, amounts) for resource, amounts, _is_reliable in done)
         # Without one of a period's tables the period's sum is unknown.
         unknown = {resource.period for resource, _amounts, is_reliable in done if not is_reliable}
@@ -112,7 +126,7 @@ def _complete_all(
 
 
 def _complete_item(
-    resources: Sequence[Resource], nil: Nil, others: Others, held: Container[str]
+    resources: Sequence[Resource], nil: Nil, others: Others, held: Container[str], shown: Container[Resource]
 ) -> Iterator[tuple[Resource, Amounts, bool]]:
     """Yield each completed table, its derived amounts, and whether other tables may build on it."""
     closings_by_slug: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
@@ -130,11 +144,15 @@ def _complete_item(
         derived = {field.name for field in _derived_fields(resource.item)}
         amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
-        if doubts := tuple(_openings_as_income(resource, openings)):
+        repeated = tuple(repeated_balances(resource, amounts))
+        doubts = (*repeated, *unnamed_transfers(resource))
+        if doubts and resource in shown:
+            repeated, doubts = (), tuple(map(as_reminder, doubts))
+        if doubts:
             completed = replace(completed, findings=(*completed.findings, *doubts))
         is_held = resource.is_held_back or resource.path in held
         is_reliable = _has_readable_numbers(resource) and not (
-            doubts or (is_held and _is_contradicted(resource, amounts))
+            repeated or (is_held and _is_contradicted(resource, amounts))
         )
         closing = closing_amounts(completed) if is_reliable else {}
         closings_by_slug[resource.slug] = resource.period, {**openings, **closing} if is_reliable else {}
@@ -143,19 +161,6 @@ def _complete_item(
             carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
             completed = replace(completed, carries=carries)
         yield completed, amounts, is_reliable and _has_readable_numbers(completed)
-
-
-def _openings_as_income(resource: Resource, openings: Mapping[Key, Decimal]) -> Iterator[Finding]:
-    """Yield an error where an account begins with unclassified income that equals its opening balance."""
-    table = resource.table
-    category, income, balance = map(table.schema.name_of, ("category", "income", "balance"))
-    if not (category and income and balance) or category not in table.unstated:
-        return
-    keys, default = table.keys(series_columns(resource.item)), table.schema.field_named(category).default
-    for key, row in {keys[row]: row for row in reversed(range(len(table)))}.items():
-        is_unproved = table.column(category)[row] == default and table.column(balance)[row] is None
-        if is_unproved and openings.get(key) and table.column(income)[row] == openings[key]:
-            yield Finding.of("opening-as-income", Place(resource.path, table.lines[row], income))
 
 
 def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
@@ -213,7 +218,7 @@ def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int])
     """Yield an error for the first underivable cell of each series; the later cells depend on it."""
     if rows and resource.table.unstated and not any(resource.table.texts[field.name]):
         # The file need not have this column, and its other errors may be why the opening is unknown.
-        if not resource.is_held_back:
+        if all(one.code in BESIDE_THE_ROWS for one in resource.findings if one.is_error):
             yield Finding.of("opening-missing", Place(resource.path, resource.table.lines[rows[0]]))
         return
     keys = resource.table.keys(series_columns(resource.item))

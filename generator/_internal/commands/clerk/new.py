@@ -18,15 +18,18 @@ from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
 from generator._internal.diff.running_numbers import has_running_number
 from generator._internal.formats.cells.header_names import Vocabulary, digits_asked
+from generator._internal.formats.cells.text_file import TextProblem
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.messages import N_, _
+from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.programs.server_user import require_owner
+from generator._internal.records.committed_grid import committed_tables
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.find_files import list_files, walk_county
-from generator._internal.records.saved.sheet import UnreadableError, read_sheet
 from generator._internal.records.source_file import SourceFile
 from generator._internal.system.atomic_write import write_atomic
+from generator._internal.tables.heading.split_tables import row_texts
 
 _LEDGER_ROLES = ("date", "lead", "income", "expense")
 
@@ -89,10 +92,13 @@ def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
     """Return the headings of a table as its clerk wrote them, without that of attached receipts."""
     content = file.read()
     text, vocabulary = decode_csv(content, "") if isinstance(content, bytes) else "", Vocabulary(schema)
-    try:
-        labels = read_sheet(text, "", vocabulary).heading[1] if isinstance(text, str) else []
-    except UnreadableError:
+    if isinstance(text, Finding):
         return []
+    try:
+        grid, tables = committed_tables(text, vocabulary)
+    except TextProblem:
+        return []
+    labels = row_texts(grid, tables[0].heading.row)
     return [label.strip() for label in labels if vocabulary.field_called(label) in schema.filled_in]
 
 

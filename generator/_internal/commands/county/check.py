@@ -120,7 +120,7 @@ def check(
 def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     """Write the canonical form of the tables ``below`` these paths, and name each one."""
     from generator._internal.config.county_config import load_config
-    from generator._internal.records.saved.fix_files import canonical_files
+    from generator._internal.records.fix_files import canonical_files
 
     for file, content in canonical_files(load_config(root, needs_private=False), below):
         path = Path(file.path)

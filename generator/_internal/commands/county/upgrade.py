@@ -86,7 +86,7 @@ def upgrade(
         click.echo(line)
     plan = replace(plan, steps=(*plan.steps, *records.steps))
     if not plan.is_needed:
-        if problem is None and not records.errors:
+        if problem is None and not (records.errors or records.reread or records.doubts):
             click.echo(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
         return
     if not applies:
@@ -110,6 +110,16 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
         yield from _diff(step)
     if records.steps:
         yield _('这会列入更正记录，提交时请写明原因：git commit -m 升级 -m "更正原因: 总数里多算了一行"')
+    if records.reread:
+        yield _("这些表原来读错了。文件不用改；下次发布时网页上的数会改过来，并列入更正记录：")
+    for table in records.reread:
+        totals = zip((_("收入"), _("支出"), _("金额")), table.logged, table.now, strict=True)
+        changes = (f"{name} {before:,.2f} → {now:,.2f}" for name, before, now in totals if before != now)
+        yield f"  {table.path} {_('，').join(changes)}"
+    if records.doubts:
+        yield _("这些表照原样公开，网页上会注明有疑问的行，请村里核对：")
+    for doubt in records.doubts:
+        yield f"  {line_with_file(masked(doubt))}"
     if records.errors:
         yield _("公开日志里的这些记录通不过新程序的检查，改好以前不能公开：")
     for error in records.errors:

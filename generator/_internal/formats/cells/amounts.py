@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from decimal import Decimal
+from functools import lru_cache
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.frozen import frozen
@@ -71,8 +73,8 @@ def is_cut_short(text: str) -> bool:
 
 
 def is_nothing(text: str) -> bool:
-    """Return whether a text stands for no amount at all."""
-    return normalise_label(text) in NOTHING
+    """Return whether a text stands for no amount at all; the accounting format shows zero as ¥-."""
+    return normalise_label(text).removeprefix("¥") in NOTHING
 
 
 def is_plain_decimal(text: str) -> bool:
@@ -96,3 +98,19 @@ def written(number: Decimal, field: Field) -> str | None:
         return f"{number.quantize(step):f}" if number else f"{Decimal(0).quantize(step):f}"
     number = number.normalize()
     return f"{number:f}" if number else "0"
+
+
+def number_form(field: Field) -> re.Pattern[str]:
+    """Return the plain decimal that ``field`` accepts: ASCII digits, no exponent, no separators."""
+    return _number_form(field.type, field.step)
+
+
+@lru_cache(maxsize=64)
+def _number_form(kind: str, step: Decimal | None) -> re.Pattern[str]:
+    fraction = r"(?:\.[0-9]{1,8})?"
+    if kind == "integer":
+        fraction = ""
+    elif step is not None and step == Decimal(1).scaleb(int(step.as_tuple().exponent)):
+        decimals = -int(step.as_tuple().exponent)
+        fraction = rf"(?:\.[0-9]{{1,{decimals}}})?" if decimals > 0 else ""
+    return re.compile(rf"-?(?:0|[1-9][0-9]{{0,14}}){fraction}")

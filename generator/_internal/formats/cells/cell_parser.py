@@ -50,6 +50,8 @@ _SPACE_BETWEEN_HAN = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400
 _YEAR = lazy_regex(r"[12][0-9]{3}年")
 # A spreadsheet that takes 2024.10 for a number shows 2024.1.
 _JANUARY_OR_OCTOBER = lazy_regex(r"[12][0-9]{3}\.1")
+THOUSAND_OR_FRACTION = lazy_regex(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9万]*")
+_DECIMAL_COMMA = lazy_regex(r"-?(?:[0-9]+|[0-9]{1,3}(?:\.[0-9]{3})+),[0-9]{1,2}")
 # An integer column whose minimum is at least this holds years.
 _FIRST_YEAR = 1900
 _ONE = Decimal(1)
@@ -73,6 +75,7 @@ class ParseOptions:
 
     ``first_day`` starts the period, if the title states it. ``suggested`` maps words within a clerk's own
     categories to the schema's categories. ``keeps_plain`` leaves the plain numbers of a text file unchanged.
+    A file that ``has_semicolons`` may be from a country that writes 1.234,50.
     """
 
     factor: Decimal = _ONE
@@ -82,6 +85,7 @@ class ParseOptions:
     keeps_plain: bool = False
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
     suggested: Mapping[str, str] = field(default_factory=dict)
+    has_semicolons: bool = False
 
 
 Answer = str | CellProblem
@@ -143,6 +147,10 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
         if is_nothing(cell.text):
             return _zero_or_empty(column)
         written_out = cell.exact or cell.text
+        if options.has_semicolons and THOUSAND_OR_FRACTION.fullmatch(written_out):
+            return CellProblem("number-ambiguous")
+        if options.has_semicolons and _DECIMAL_COMMA.fullmatch(written_out.strip()):
+            written_out = written_out.replace(".", "").replace(",", ".")
         figure, measure = split_measure(written_out)
         # When the schema sets no unit, another column or the heading states it.
         unit = "" if is_money(column) else normalise_label(column.unit) or measure

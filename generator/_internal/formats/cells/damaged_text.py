@@ -22,6 +22,7 @@ _CLAUSE = lazy_regex(r"[\s,，。;；:：、!！()（）「」“”]")
 # Chinese spreadsheets also start a formula with the full-width signs. A leading minus is a sign or a dash,
 # unless a function, another program (DDE) or another sheet is called after it.
 _FORMULA = "[=+@\t\r＝＋＠]|[-－][^\n]*[(|!]"
+CELL_LIMIT = 5_000
 FORMULA = lazy_regex(_FORMULA)
 FORMULA_IN_LINES = lazy_regex(rf"\n(?:{_FORMULA})")
 _COMPUTED = lazy_regex(r"[-－](?![-－]*\Z|[0-9]+(\.[0-9]+)?\Z)")

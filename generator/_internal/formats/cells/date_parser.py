@@ -14,6 +14,8 @@ from generator._internal.system.lazy_regex import lazy_regex
 # Full stops that clerks type after a date.
 STOPS = ".。"
 _FULL = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月([0-9]{1,2})[日号]?|([./-])([0-9]{1,2})\4([0-9]{1,2}))")
+# Two or three small numbers, in whatever order: 03/04/2026, 9.3.
+UNORDERED_DAY = lazy_regex(r"([0-9]{1,2})[./-]([0-9]{1,2})(?:[./-]([0-9]{4}|[0-9]{2}))?")
 _PACKED = lazy_regex(r"([12][0-9]{3})([01][0-9])([0-3][0-9])")
 _WITHOUT_YEAR = lazy_regex(r"([0-9]{1,2})月([0-9]{1,2})[日号]")
 # A weekday and a time may follow a date, in this order. A gap is required, since 2026/10/200:00

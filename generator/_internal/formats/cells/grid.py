@@ -130,6 +130,7 @@ class Grid:
     red: frozenset[tuple[int, int]] = frozenset()
     typed: frozenset[tuple[int, int]] = frozenset()
     indented: frozenset[tuple[int, int]] = frozenset()
+    separator: str = ""
 
     @property
     def width(self) -> int:

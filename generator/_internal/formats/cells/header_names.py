@@ -203,11 +203,7 @@ class Vocabulary:
 
     def is_unshown(self, upper: str, lower: str) -> bool:
         """Return whether this heading is of a signature or filing column, which no page shows."""
-        return any(
-            _UNPUBLISHED_HEADING.fullmatch(without_brackets(label)[0])
-            for label in (upper + lower, lower)
-            if label
-        )
+        return any(map(is_unshown_heading, filter(None, (upper + lower, lower))))
 
     @cached_property
     def sides(self) -> Mapping[str, Field]:
@@ -283,6 +279,11 @@ class Vocabulary:
         longest = max((length for length, _column in found), default=0)
         best_matches = {column.name: column for length, column in found if length == longest}
         return next(iter(best_matches.values())) if len(best_matches) == 1 else None
+
+
+def is_unshown_heading(label: str) -> bool:
+    """Return whether a label is that of a signature or a filing mark, which no page shows."""
+    return _UNPUBLISHED_HEADING.fullmatch(without_brackets(label)[0]) is not None
 
 
 def side_in(text: str) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum
+from functools import lru_cache
 
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -95,6 +96,7 @@ def answer_word(role: Role) -> str:
     return next((word for word, meant in ANSWERS.items() if meant is role), "期末")
 
 
+@lru_cache(maxsize=4096)
 def proposed_role(label: str, month: int | None = None) -> Role | None:
     """Return the role that a label's words suggest in a table of ``month``; None for an entry's words."""
     if _OF_WHICH.match(label):
@@ -103,6 +105,8 @@ def proposed_role(label: str, month: int | None = None) -> Role | None:
         return None
     if _BALANCE.search(label) or (_CASH_OR_DEPOSIT.search(label) and not label.startswith(("转", "取"))):
         return _balance_role(label, month)
+    if len(label) > 3 and _EARLIER.search(label) and not _BALANCE_WORDS.sub("", label):
+        return _balance_role(label, month)  # it says only when and where the money was: 上月底账面
     if _YEAR_TO_DATE.search(label):
         return Role.OTHER
     return Role.TOTAL if _TOTAL.search(label) else None
@@ -138,3 +142,16 @@ def side_by_verb(label: str) -> str:
 def speaks_of_all(label: str) -> bool:
     """Return whether a total's label claims the whole table, as 本月合计 does and 小计 does not."""
     return _GRAND_TOTAL.fullmatch(label) is not None
+
+
+def names_only_a_sum(label: str) -> bool:
+    """Return whether a label says that its row is a total, and nothing of what for: 月结, not 电费合计."""
+    return proposed_role(label) in (Role.TOTAL, Role.OTHER) and not without_sum_words(
+        _TOTAL.sub("", _AROUND_NAME.sub("", label))
+    )
+
+
+def names_only_a_balance(label: str) -> bool:
+    """Return whether a label says that its row is a balance, and nothing else: 库存现金, not 上缴结余."""
+    is_balance = proposed_role(label) in (Role.OPENING, Role.CLOSING, Role.BALANCE)
+    return is_balance and not _BALANCE_WORDS.sub("", label)

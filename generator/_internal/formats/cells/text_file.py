@@ -5,16 +5,18 @@ from __future__ import annotations
 import csv
 import io
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from generator._internal.formats.cells.grid import Grid
+    from generator._internal.formats.cells.grid import Cell, Grid
 
 ROW_LIMIT = 100_000
 DELIMITERS = (",", "\t", ";")
-_LOOK_ALIKES = "，；、|"
+# These also stand inside sentences, so they divide cells only where no other does.
+_LOOK_ALIKES = ("，", "|", "；")
 _UTF8_BOM, _UTF16_LE, _UTF16_BE = b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"
 _DOS_END = b"\x1a"
 _SAMPLE_LINES = 200
@@ -36,29 +38,41 @@ class TextProblem(Exception):
 def read_text_grid(content: bytes, name: str) -> tuple[str, Grid]:
     """Return the encoding and the one grid of a file of text; raises TextProblem."""
     # A build only decodes texts, and need not load number formats.
-    from generator._internal.formats.cells.grid import AREA_LIMIT, BLANK, Grid, text_cell
+    from generator._internal.formats.cells.grid import text_cell
 
     # DOS programs end a text with this character; what follows it was never meant to be read.
     encoding, text = detect_and_decode(content.removesuffix(_DOS_END))
-    delimiter = delimiter_of(text)
-    if _has_wrong_delimiter(text):
-        raise TextProblem("sheet-separator", 1)
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
+    return encoding, split_text(text, delimiter_of(text), name, text_cell)
+
+
+def split_text(text: str, separator: str, name: str, cell_of: Callable[[str], Cell]) -> Grid:
+    """Return the grid of a text whose cells ``separator`` divides; raises TextProblem."""
+    from generator._internal.formats.cells.grid import AREA_LIMIT, BLANK, Grid
+
+    # Only a quoted cell needs the space before it skipped.
+    skips = f'{separator} "' in text
+    reader = csv.reader(
+        io.StringIO(text, newline=""), delimiter=separator, strict=True, skipinitialspace=skips
+    )
     rows: list[list[str]] = []
-    width = 0
+    width = height = 0
     try:
         for row in reader:
-            rows.append(row)
-            width = max(width, len(row))
-            if len(rows) > ROW_LIMIT:
-                raise TextProblem("rows-too-many", ROW_LIMIT, {"limit": ROW_LIMIT})
+            rows.append(row if len(rows) <= ROW_LIMIT else [])
+            if not "".join(row).strip():
+                continue
+            height, width = len(rows), max(width, len(row))
+            if height > ROW_LIMIT:
+                raise TextProblem("rows-too-many", ROW_LIMIT + 1, {"limit": ROW_LIMIT})
             # Every row becomes as long as the longest.
-            if width * len(rows) > AREA_LIMIT:
-                raise TextProblem("sheet-too-large", len(rows), {"sheet": name, "limit": AREA_LIMIT})
+            if width * height > AREA_LIMIT:
+                raise TextProblem("sheet-too-large", height, {"sheet": name, "limit": AREA_LIMIT})
     except csv.Error:
         raise TextProblem("csv-syntax", len(rows) + 1) from None
-    grid = [[text_cell(cell) for cell in row] + [BLANK] * (width - len(row)) for row in rows]
-    return encoding, Grid(name, grid, widths=tuple(map(len, rows)))
+    del rows[height:]
+    cell_of = lru_cache(maxsize=4096)(cell_of)
+    grid = [[*map(cell_of, row[:width]), *[BLANK] * (width - len(row))] for row in rows]
+    return Grid(name, grid, widths=tuple(map(len, rows)), separator=separator)
 
 
 def detect_and_decode(content: bytes) -> tuple[str, str]:
@@ -130,15 +144,11 @@ def is_plausible(text: str) -> bool:
 def delimiter_of(text: str) -> str:
     """Return the delimiter that splits the most lines into the most cells at equal width."""
     lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
-    return max(DELIMITERS, key=lambda delimiter: _evenness(lines, delimiter))
-
-
-def _has_wrong_delimiter(text: str) -> bool:
-    """Return whether the text has no delimiter while most lines have a look-alike such as ，."""
-    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
-    if any(delimiter in line for line in lines for delimiter in DELIMITERS):
-        return False
-    return 2 * sum(any(delimiter in line for delimiter in _LOOK_ALIKES) for line in lines) > len(lines)
+    best = max(DELIMITERS, key=lambda delimiter: _evenness(lines, delimiter))
+    if 2 * sum(best in line for line in lines) > len(lines):
+        return best
+    usual = (other for other in _LOOK_ALIKES if 2 * sum(other in line for line in lines) > len(lines))
+    return max((best, *usual), key=lambda delimiter: _evenness(lines, delimiter))
 
 
 def _evenness(lines: Sequence[str], delimiter: str) -> int:

@@ -56,8 +56,9 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
         is_changed = is_comparable and before.get("cells") != after.get("cells")
         if is_changed and (has_new_rules or UNSEALED in after):
             yield "cells"
-        elif before.get("order") != after.get("order") and "order" in before and "order" in after:
-            yield "order"
+        elif "order" in before and before["order"] != after.get("order", before["order"]):
+            # A row more or fewer changes that digest too.
+            yield from ("order",) if before.get("money") == after.get("money") else ()
     if before and after:
         if is_register_changed(before, after):
             yield "register"

@@ -61,7 +61,8 @@ def kind_titles() -> dict[CorrectionKind, str]:
 class ShownChange:
     """A page change that the data file does not explain: the changed aspects' ``names``, and all values.
 
-    ``money`` is the change of its totals, in 元. With ``is_of_village`` it affects all pages of the village.
+    ``money`` is the change of its totals, in 元. With ``is_of_village`` it affects all pages of the village;
+    with ``is_same_file`` the same public file gives other totals than before.
     """
 
     names: tuple[str, ...]
@@ -69,6 +70,7 @@ class ShownChange:
     after: Mapping[str, str]
     money: Decimal = ZERO
     is_of_village: bool = False
+    is_same_file: bool = False
 
 
 @frozen

@@ -30,6 +30,8 @@ def no_reason_text(correction: Correction) -> str:
     """Return what appears in place of a reason; commits are read only for the files of records."""
     if correction.shown is not None and NEWLY in correction.shown.names:
         return _("文件没有改，是程序升级以后查得更严了")
+    if correction.shown is not None and correction.shown.is_same_file:
+        return _("文件没有改，是程序读出的数和原来不同")
     if len(correction.commits) > 1:
         return _("几次提交一起发布，至少有一次未说明原因")
     if correction.kind == CorrectionKind.CHANGED and not (

@@ -281,7 +281,10 @@ class _VillageCorrections:
             (*(line.by.get(name, "") for name in files & changed), *([""] if has_unknown_author else []))
         )
         path, subject = self._subject(record)
-        self._add(path, subject, kind, ShownChange(tuple(names), last, after, money), line, author)
+        is_public = UNSEALED not in after and not record.endswith(COMMITMENT_SUFFIX)
+        is_same = names == ["money"] and is_public and last is before and not line.files - {REGISTER_FILE}
+        change = ShownChange(tuple(names), last, after, money, is_same_file=is_same)
+        self._add(path, subject, kind, change, line, author)
 
     def _is_dated_back(self, record: str, before: Aspects, after: Aspects) -> bool:
         """Return whether a first posting was filled in with a day before the log first showed the record."""

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.config.county_config import CountyConfig, mask_digits
-from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.formats.invoices.invoice_text import amount_in
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
@@ -48,7 +48,6 @@ from generator._internal.privacy.redact.receipt_format import (
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
-from generator._internal.records.column_parsers import CELL_LIMIT
 from generator._internal.records.edit_csv import EditableCsv, read_rows, set_receipts
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.records.invoice_file import Invoices

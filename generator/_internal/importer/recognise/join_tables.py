@@ -13,7 +13,6 @@ from decimal import Decimal
 from itertools import pairwise
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.formats.cells.amounts import written
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.recognise.filling.number_records import renumbered
@@ -33,6 +32,7 @@ from generator._internal.tables.answers import Series
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.rows.row_records import Record
 from generator._internal.tables.schema_roles import opening_words
+from generator._internal.tables.sums.ledger_claims import by_account, fill_balances
 
 _ZERO = Decimal(0)
 
@@ -178,7 +178,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     names = [schema.name_of(role) for role in ("income", "expense", "balance")]
     if not item.has_check(RunningBalance) or None in names or not draft.records:
         return draft
-    income, expense, balance = (schema.field_named(str(name)) for name in names)
+    balance = schema.field_named(str(names[-1]))
     problem_cells = {
         cell_finding.cell
         for cell_finding in draft.findings
@@ -188,16 +188,13 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
         return draft
     draft = _sorted_by_date(draft, balance)
     last = closings(draft.village, item, draft.period)
-    accounts: dict[Series, list[Record]] = {}
-    for record in draft.records:
-        key = tuple(record.cells[name] for name in series_columns(item))
-        accounts.setdefault(key, []).append(record)
+    accounts = by_account(draft.records, schema)
     if any(not name for series in accounts for name in series):
         return draft  # the clerk is asked for the account, which may give the opening balance
     for series, records in accounts.items():
         opening = draft.opening if draft.opening is not None and len(accounts) == 1 else last.get(series)
         opening = _stated_opening(draft, records[0]) if len(accounts) > 1 and opening is None else opening
-        if not _fill_balances(records, item, (income, expense, balance), opening):
+        if not fill_balances(records, schema, opening):
             place = Place(file, None, balance.name)
             finding = Finding.of("sheet-opening-unknown", place, column=balance.name)
             if not last and series in latest(draft.village, item, draft.period):
@@ -231,30 +228,3 @@ def _sorted_by_date(draft: ParsedTable, balance: Field) -> ParsedTable:
     records = sorted(draft.records, key=lambda record: (not record.is_opening, record.cells[column.name]))
     serial = next((column for column in draft.item.schema.fields if is_serial(column)), None)
     return replace(draft, records=tuple(renumbered(records, serial) if serial else records))
-
-
-def _fill_balances(
-    records: Sequence[Record],
-    item: DisclosureItem,
-    columns: tuple[Field, Field, Field],
-    before: Decimal | None,
-) -> bool:
-    """Fill in the balances of one account; return False if its opening balance is unknown."""
-    income, expense, balance = columns
-    kind = item.schema.name_of("category") or ""
-    first = records[0].cells
-    if first.get(kind) in opening_words(item.schema) and not first[balance.name] and before is not None:
-        first[balance.name] = written(before, balance) or ""
-    net_amounts = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
-    first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
-    if first_stated is not None:
-        before = Decimal(records[first_stated].cells[balance.name]) - sum(
-            net_amounts[: first_stated + 1], _ZERO
-        )
-    if before is None:
-        return False
-    for record, net_amount in zip(records, net_amounts, strict=True):
-        stated = record.cells[balance.name]
-        before = Decimal(stated) if stated else before + net_amount
-        record.cells[balance.name] = stated or written(before, balance) or ""
-    return True

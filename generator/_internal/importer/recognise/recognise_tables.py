@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from generator._internal.formats.cells.grid import Grid, Workbook
-from generator._internal.formats.cells.header_names import Vocabulary, side_in
+from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator._internal.importer.account.hidden_cells import hidden_parts
 from generator._internal.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
@@ -41,7 +41,7 @@ from generator._internal.model.village import Village
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import FindingFactory, SkippedCells, SkippedKind
 from generator._internal.tables.heading.header_rows import find_headings
-from generator._internal.tables.heading.split_tables import cut_tables, row_texts
+from generator._internal.tables.heading.split_tables import cut_tables, names_other_side, row_texts
 from generator._internal.tables.layouts.digit_columns import with_joined_digits
 from generator._internal.workbooks.open_file import holds_anything
 
@@ -211,8 +211,7 @@ def _starts_table(county_index: CountyIndex, before: Sequence[str], now: Sequenc
     """Return whether titles that come later state another time, village or side than those before."""
     if not now or list(now) == list(before):
         return False
-    # 二、支出 above the same heading starts the table of expenses.
-    if {side for text in now if (side := side_in(text))} - {side_in(text) for text in before}:
+    if names_other_side(before, now):
         return True
     earlier, later = ([date_mentions_in(text) for text in texts] for texts in (before, now))
     stated = {(mention.spans, mention.parts) for mention in later if mention.spans or mention.parts}

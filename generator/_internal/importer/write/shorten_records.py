@@ -7,9 +7,11 @@ from collections.abc import Collection, Iterator
 from generator._internal.checks.arithmetic.derived_cells import redundant_cells
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.item import TableSchema
+from generator._internal.records.csv_file import read_csv
 from generator._internal.records.edit_csv import read_rows, written_rows
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.table_reader import TableReader
 
 
 def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[str, int]]) -> bytes:
@@ -21,7 +23,10 @@ def shorten_table(content: bytes, schema: TableSchema, cells: Collection[tuple[s
         ["" if (name, index) in cells else cell for name, cell in zip(rows.header, row, strict=True)]
         for index, row in enumerate(rows.rows)
     )
-    return written_rows(rows, [rows.header, *shorter])
+    shortened = written_rows(rows, [rows.header, *shorter])
+    # A balance may be all that tells an entry from a total.
+    is_doubtful = any(finding.is_error for finding in read_csv(shortened, "", TableReader(schema))[1])
+    return content if is_doubtful else shortened
 
 
 def shorten_county(config: CountyConfig) -> Iterator[tuple[str, bytes]]:

@@ -84,7 +84,7 @@ BOOKS: dict[str, Wording] = {
         N_("这一行写着「{state}」，公开出去却会算作已经收付"),
         N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，加 --row {cell}=记录"),
         at_desk=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，点一下它是记录，或改正这一格"),
-        in_sheet=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格"),
+        in_sheet=N_("钱没有收付的，请删去这一行，合计跟着改；确实收付了的，改正这一格，例如写「付电费」"),
         example="账.xlsx 第 4 行 | cell=Sheet1:B4 | state=此笔作废",
     ),
     "sheet-paid-differs": Wording(
@@ -520,11 +520,6 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-pictures": Wording(
         N_("表里有图片，图片没有导入"), N_("图片里有数字的，请录入表格"), "warning", example="表.xlsx"
-    ),
-    "sheet-separator": Wording(
-        N_("各列没有用英文逗号、分号或制表符隔开"),
-        N_("请在 WPS 或 Excel 里打开，另存为 xlsx 再导入"),
-        example="表.csv 第 1 行",
     ),
     "sheet-suffix": Wording(
         N_("文件名以 {suffix} 结尾，内容其实是 {really}，按内容读"),

@@ -181,11 +181,6 @@ RECORDS: dict[str, Wording] = {
         N_("请核对是哪一期，改正文件名或标题"),
         example="finance/2026-02.csv 第 1 行 | period=2026年2月 | stated=2026年1月",
     ),
-    "title-unit": Wording(
-        N_("这一行说金额的单位是{unit}，本表按元公开"),
-        N_("确实是{unit}的，请在每个金额列的列名后面写上「（{unit}）」，程序会换算；是元的，请改正这一行"),
-        example="finance/2026-02.csv 第 1 行 | unit=万元",
-    ),
     "header-absent": Wording(
         N_("找不到表头"),
         N_("请在数据上面写一行表头：{columns}；是别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
@@ -243,10 +238,22 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="finance/2026-02.csv 第 7 行",
     ),
+    "row-doubt": Wording(
+        N_("看不出这一行是一笔记录，还是{what}"),
+        N_("是{what}的，{remedy}；是一笔记录的，{answer}"),
+        example="finance/2026-02.csv 第 5 行 | what=结余 | remedy=请把它的名称写成「本月结余」 | answer=请写上它的「类别」或「余额」，没有这一列的加一列。例如表头是 日期,摘要,收入,支出,类别，这一行写 2026-02-28,……,5500,,其他收入",
+    ),
     "total-wrong": Wording(
         N_("这一行的数和按各行算出的相差 {gap}"),
-        N_("请核对是漏了一行、写错了金额，还是合计没有跟着改；合计行也可以不写"),
+        N_("请核对是漏了一行、写错了金额，还是合计没有跟着改"),
         example="finance/2026-02.csv 第 7 行「收入」 | gap=100.00",
+    ),
+    "transfer-doubt": Wording(
+        N_("一个账户付出、另一个账户同一天收进同样多的钱，看不出是两笔收支，还是存取款"),
+        N_(
+            "请写上这一行和第 {line} 行的「类别」，没有这一列的加一列。存取款的两行都写「{category}」，不算收支"
+        ),
+        example="finance/2026-02.csv 第 5 行 | line=4 | category=内部转账",
     ),
     "book-unnamed": Wording(
         N_("上一期有几本账（{books}），看不出这张表记的是哪一本"),
@@ -254,7 +261,7 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-02.csv | books=村集体 银行、村集体 现金 | columns=主体、账户",
     ),
     "opening-as-income": Wording(
-        N_("第一笔收入正好等于上一期的结余，看不出是结转还是收入"),
+        N_("第一笔收入和上一期的结余相同或相近，看不出是结转还是收入"),
         N_("是结转的，请把摘要写成「上月结转」，或删去这一行；是收入的，请加上「类别」写明"),
         example="finance/2026-02.csv 第 2 行「收入」",
     ),

@@ -36,7 +36,8 @@ from generator._internal.model.shown_records import (
 )
 from generator._internal.model.table import ZERO, Table
 from generator._internal.site.downloads.data_package import publish_resource
-from generator._internal.site.public_table import is_on_display
+from generator._internal.site.ledger_summary import LedgerSummary
+from generator._internal.site.public_table import Totals, is_on_display
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.period.election_result import rounds_of
 from generator._internal.site.village.period.period_page import PeriodView, period_view
@@ -111,10 +112,11 @@ class ShownAspects:
             newly = "yes" if is_newly_refused(resource, package, village_data.config.catalogue) else ""
             held = aspects_text(state=ShownState.HELD, carries=_carried_forward(resource), newly=newly)
             return ",".join(filter(None, (held, register)))
+        summary = village_data.summaries.get(resource.path)
         look, omits_content = self._template_effect(village_data, resource)
         aspects = aspects_text(
             state=ShownState.CUT if omits_content else _list_state(resource, obligation),
-            money=_money(village_data, resource),
+            money=money_aspect(resource, summary, village_data.closed.get(resource.path)),
             whole=_gross_amount(resource),
             carries=_carried_forward(resource),
             rules=self._rules_of(village_data, resource),
@@ -215,13 +217,14 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
     return ShownState.MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
 
 
-def _money(village_data: VillageData, resource: Resource) -> str:
+def money_aspect(
+    resource: Resource, summary: LedgerSummary | None, closed_totals: Totals | None = None
+) -> str:
     """Return the totals of income, expense and other amounts in 元, "0/1000.00/0"; "" without money.
 
     Balances are left out: they follow a correction elsewhere, which is reported there.
     """
     totals = dict.fromkeys(MONEY_ROLES, ZERO)
-    summary, closed_totals = village_data.summaries.get(resource.path), village_data.closed.get(resource.path)
     if summary is not None:
         factor = money_factor(summary.unit) or ZERO
         totals["income"] = factor * sum((one.income + one.passed_in for one in summary.accounts), ZERO)

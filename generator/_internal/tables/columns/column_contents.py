@@ -8,6 +8,7 @@ from functools import cached_property
 
 from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal, read_amount
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
+from generator._internal.formats.cells.header_names import is_unshown_heading
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.units import money_factor, split_measure, unit_of_heading
 from generator._internal.tables.heading.footers import is_footer
@@ -91,6 +92,10 @@ def take_turns(grid: Grid, rows: Sequence[int], columns: Sequence[MappedColumn])
 
 
 def is_foot_row(grid: Grid, row: int) -> bool:
+    """Return whether a row is a footer, a note or a signature, which may stand in any columns."""
+    is_signed = is_unshown_heading(next(cell.text for cell in grid.rows[row] if not cell.is_blank))
+    if is_signed and not any(map(figure_in, grid.rows[row])):
+        return True
     return role_of(grid.rows[row], grid.width, ()) in (RowKind.FOOTER, RowKind.NOTE, RowKind.PAGE)
 
 

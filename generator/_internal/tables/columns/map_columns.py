@@ -27,6 +27,7 @@ from generator._internal.tables.columns.column_contents import (
 )
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
 from generator._internal.tables.columns.contract_terms import FIRST, LAST, WORDS
+from generator._internal.tables.columns.unpaid_rows import ask_about_unpaid
 from generator._internal.tables.heading.header_rows import (
     HeadingLabel,
     MappedColumn,
@@ -109,6 +110,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     converted = adviser.choose(draft)
     captions = read_sections(draft)
     villages = adviser.finish(draft, villages)
+    ask_about_unpaid(draft)
     _read_units(draft, converted)
     _report_unheaded(draft)
     fields = {column.index: column.field.name for column in draft.columns}
@@ -128,7 +130,7 @@ def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
     column = vocabulary.field_of(label.upper, label.lower)
     if vocabulary.is_left_out(label.upper, label.lower):
         draft.leave(label, _("记住的对应：这一列不收"))
-    elif kind := vocabulary.personal_kind(label.upper, label.lower):
+    elif not draft.answers.is_record and (kind := vocabulary.personal_kind(label.upper, label.lower)):
         draft.leave(label, _("个人信息，没有读入"))
         draft.report("sheet-personal-column", None, label.column, kind=_(_PERSONAL[kind]))
     elif column is None and vocabulary.is_confirmed(label.upper, label.lower):
@@ -136,7 +138,7 @@ def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         draft.ask_for_field(label)
     elif column is None:
         return False
-    elif days := vocabulary.days_of(label.text):
+    elif (days := vocabulary.days_of(label.text)) and not draft.answers.is_record:
         parts = [(days[0], FIRST), (days[1], LAST), *([] if column in days else [(column, WORDS)])]
         draft.columns += [
             MappedColumn(label.column, label.text, column, None, part) for column, part in parts
@@ -165,7 +167,7 @@ def _read_units(draft: BlockDraft, converted: Collection[int]) -> None:
         if not column.shared and column.index not in converted:
             draft.compare_unit(label, column.field)
         if column.field.role == "quantity":
-            draft.plan.stated |= _measure(label, draft.vocabulary)
+            draft.plan.stated |= _measure(label, draft.vocabulary, may_guess=not draft.answers.is_record)
 
 
 def _join_voucher_number(draft: BlockDraft) -> None:
@@ -203,11 +205,12 @@ def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | N
     return split_date
 
 
-def _measure(label: HeadingLabel, vocabulary: Vocabulary) -> dict[str, str]:
+def _measure(label: HeadingLabel, vocabulary: Vocabulary, *, may_guess: bool) -> dict[str, str]:
     """Return the unit that the heading of a quantity states, by the column of units; {} for none."""
     name = vocabulary.schema.name_of("measure")
     unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
-    unit = unit or unit_counted(label.text) or unit_counted(label.upper)
+    if may_guess:
+        unit = unit or unit_counted(label.text) or unit_counted(label.upper)
     if name is None or unit not in vocabulary.schema.field_named(name).constraints.get("enum", ()):
         return {}
     return {name: unit}

@@ -280,7 +280,11 @@ def _repeated_heading(
         return None
     if heading.texts == first.texts:
         return heading
-    return heading if _score(heading, vocabulary) >= max(_MIN_MATCHES, _MIN_SIMILARITY * best_score) else None
+    if _score(heading, vocabulary) < max(_MIN_MATCHES, _MIN_SIMILARITY * best_score):
+        return None
+    # The last row of a page resembles a heading together with the top of the next page's.
+    below = heading_at(grid, row + 1, first.depth) if first.depth > 1 else None
+    return None if below and below.texts == first.texts else heading
 
 
 def split_blocks(

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from generator._internal.formats.cells.grid import Cell, Grid, Kind
-from generator._internal.formats.cells.header_names import PARTY_COLUMNS
+from generator._internal.formats.cells.header_names import PARTY_COLUMNS, side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import DateMentions, find_dates
 from generator._internal.formats.cells.units import stated_factor
@@ -85,12 +85,15 @@ def is_export(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
 
     A copy saved by a spreadsheet does not count: it has reformatted dates and lost trailing zeros.
     """
-    first = tuple(cell.text for cell in grid.rows[0])
-    first = first[:-3] if first[-3:] == PARTY_COLUMNS else first
-    names = tuple(column.name for column in schema.columns_of(first))
-    if not grid.is_text_file or table.heading.row != 0 or first != names:
-        return False
-    return not any(_SPREADSHEET_DATE.match(cell.text) for row in grid.rows for cell in row)
+    is_bare = grid.is_text_file and table.heading.row == 0 and has_own_heading(grid, table, schema)
+    return is_bare and not any(_SPREADSHEET_DATE.match(cell.text) for row in grid.rows for cell in row)
+
+
+def has_own_heading(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
+    """Return whether a table has the schema's columns, in their order and under their names."""
+    labels = tuple(row_texts(grid, table.heading.row))
+    labels = labels[:-3] if labels[-3:] == PARTY_COLUMNS else labels
+    return labels == tuple(column.name for column in schema.columns_of(labels))
 
 
 def _describes_table(text: str) -> bool:
@@ -117,3 +120,8 @@ def _is_title(row: Sequence[Cell], max_texts: int) -> bool:
     if len(texts) > 1 and not any(map(_describes_table, texts)):
         return False
     return not total_word(row) and not any(is_footer(cell.text) for cell in filled)
+
+
+def names_other_side(before: Sequence[str], now: Sequence[str]) -> bool:
+    """Return whether later titles start the other side's table: 二、支出 above the same heading."""
+    return bool({side for text in now if (side := side_in(text))} - {side_in(text) for text in before})

@@ -25,6 +25,7 @@ from generator._internal.tables.sums.balance_chain import follow_balances
 
 _BANK = lazy_regex("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
 _ACCOUNT = lazy_regex(r"[\W\d_]*[^\W\d_]{2,5}(收入|支出|费用)(?![^\W\d_])")
+_OWN_TITLE = lazy_regex("收支|财务|公[开示布]|账目")
 _BOOK = lazy_regex("日记账|明细账|现金|凭证|科目")
 
 
@@ -39,7 +40,7 @@ def settle_sides(
     """Return the block with income and expense swapped where that is meant; ask where nothing decides it.
 
     The balances decide, but not against both the sheet's layout and the words of the summaries. Without
-    balances, these two must not disagree.
+    balances, the layout decides unless the words disagree; words alone never do.
     """
     block = plan.blocks[0]
     pair = [column for column in block.columns if column.field.name in (facts.sides or ())]
@@ -57,8 +58,10 @@ def settle_sides(
     layout_vote = (is_book or bool(_BOOK.search(texts) and len(bank_words) < 2)) - (
         not is_book and len(bank_words) > 1
     )
-    layout_vote *= 1 if income is debit else -1
-    words = _by_words(lines, context.schema)
+    as_book, words = 1 if income is debit else -1, _by_words(lines, context.schema)
+    # A title that calls the table the village's own makes it a book, if the summaries read like one.
+    is_own = words == as_book and not bank_words and bool(_OWN_TITLE.search("".join(table.titles)))
+    layout_vote = as_book * (layout_vote or is_own)
     account_vote = _by_accounts(context, table, lines) if words else 0
     account_vote = account_vote if account_vote == words else 0
     is_answered = bool(answers.headings & {column.heading for column in pair})
@@ -71,7 +74,7 @@ def settle_sides(
     elif is_answered:
         vote = 1
     else:
-        vote = account_vote or (0 if layout_vote and words else layout_vote or words)
+        vote = account_vote or (0 if words else layout_vote)
     if not vote and any(line.flow for line in lines):
         headings = {"debit": typed(debit.heading), "credit": typed(credit.heading)}
         row = table.heading.row + table.heading.depth - 1

@@ -6,13 +6,17 @@ from collections.abc import Sequence
 
 from generator._internal.formats.cells.grid import Cell, Grid
 from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.schema_roles import is_free_text
 
 DITTO_MARKS = frozenset({"〃", "″", '"', "”", "“", "''", "同上", "々"})
 
 
-def without_ditto_marks(grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock]) -> Grid:
-    """Return ``grid`` with ditto marks resolved, except in columns of money."""
-    indexes = [c.index for block in blocks for c in block.columns if c.field.unit != "元"]
+def without_ditto_marks(
+    grid: Grid, rows: Sequence[int], blocks: Sequence[TableBlock], *, keeps_text: bool = False
+) -> Grid:
+    """Return ``grid`` with ditto marks resolved, except in money, and in free text if that is kept."""
+    columns = [c for block in blocks for c in block.columns if c.field.unit != "元"]
+    indexes = [c.index for c in columns if not (keeps_text and is_free_text(c.field))]
     changed: dict[tuple[int, int], Cell] = {}
     for index in indexes:
         above: Cell | None = None

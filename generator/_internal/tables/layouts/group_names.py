@@ -67,6 +67,7 @@ class GroupNames:
     def __init__(self, schema: TableSchema, reporter: FindingFactory) -> None:
         # Only in lists of persons: in other tables the group is the subject of a row and never repeats.
         self._column = schema.name_of("group") if schema.name_of("person") else None
+        self.is_required = self._column is not None and schema.field_named(self._column).is_required
         self._reporter = reporter
         self._name, self._is_caption, self._filled = "", False, 0
 

@@ -22,7 +22,14 @@ from generator._internal.tables.table_reading import TableReading
 _MAX_DAYS_BACK_NO_MONTH, _MAX_DAYS_BACK = 10, 200
 
 
-def put_in_order(reading: TableRows, plan: ColumnPlan, schema: TableSchema, reporter: FindingFactory) -> None:
+def put_in_order(
+    reading: TableRows,
+    plan: ColumnPlan,
+    schema: TableSchema,
+    reporter: FindingFactory,
+    *,
+    moves_rows: bool = True,
+) -> None:
     """Fill in missing dates, reverse a newest-first ledger, and move a single opening to the top."""
     day, records = schema.name_of("date"), reading.records
     if day is None:
@@ -34,7 +41,7 @@ def put_in_order(reading: TableRows, plan: ColumnPlan, schema: TableSchema, repo
         reading.findings.append(reporter.finding("sheet-newest-first"))
     openings = [record for record in records if record.is_opening]
     accounts = {tuple(r.cells[name] for name in account_columns(schema)) for r in records if not r.is_opening}
-    if len(openings) == 1 and len(accounts) == 1:
+    if moves_rows and len(openings) == 1 and len(accounts) == 1:
         is_moved = records[0] is not openings[0]
         records.sort(key=lambda record: not record.is_opening)
         openings[0].cells.update(_missing_account_cells(openings[0], records[-1], schema))
@@ -98,7 +105,7 @@ def _date_openings(records: list[Record], day: str, schema: TableSchema) -> None
         following = record.cells[day] or following
 
 
-def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
+def _fill_days(reading: TableRows, day: str, reporter: FindingFactory, *, moves_rows: bool = True) -> None:
     """Copy each date down to the following rows of its block that have none."""
     error_lines = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
     last: dict[int, str] = {}

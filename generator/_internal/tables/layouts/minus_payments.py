@@ -48,7 +48,7 @@ def normalise_signs(reading: TableReading) -> Iterator[CellFinding]:
         column = next((column for column in block.columns if column.field.role == role), None)
         if column is None or block.sides == BY_SIGN:
             continue
-        code, turned = _interpret_signs(grid, rows, block, column)
+        code, turned = _interpret_signs(grid, rows, block, column, may_guess=not reading.answers.is_record)
         if code:
             yield reading.reporter.finding(code, None, column.index, under=column.field.name)
         cells = {(row, column.index): _flip_sign(grid.rows[row][column.index]) for row in turned}
@@ -66,7 +66,7 @@ def normalise_signs(reading: TableReading) -> Iterator[CellFinding]:
 
 
 def _interpret_signs(
-    grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
+    grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn, *, may_guess: bool
 ) -> tuple[str, list[int]]:
     """Return the code of the finding on a column of payments, and the rows whose sign is to be flipped."""
     paying = _payment_rows(grid, rows, block)
@@ -84,6 +84,8 @@ def _interpret_signs(
     signs = signs_by_balance(grid, rows, block, column, {row: -amounts[row] for row in ordinary})
     if -1 in signs.values():
         return "", []  # the balance rises: money did come back
+    if not (signs or may_guess):
+        return "expenses-negative" if len(negative) == len(amounts) and len(entries) > 1 else "", []
     if not signs and reversals.intersection(negative):
         return "sheet-minus-open", []
     return "sheet-minus-dropped", [*entries, *(row for row in negative if total_word(cells[row]))]

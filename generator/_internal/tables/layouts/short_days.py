@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import date
 
-from generator._internal.formats.cells.date_parser import STOPS, read_day
+from generator._internal.formats.cells.date_parser import STOPS, UNORDERED_DAY, read_day
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, day_cell
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.model.period import Period
@@ -17,15 +19,20 @@ from generator._internal.tables.table_reading import TableReading
 _MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
 # 26.10.9 and, as spreadsheets set to English write it, 10/9/2026.
 _SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
+# Where year, month and day may stand.
+_ORDERS = ((2, 0, 1), (2, 1, 0), (0, 1, 2))
 _TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _DAY = lazy_regex(r"([0-9]{1,2})[日号]?")
 
 
 def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
     """Complete the dates that have one meaning in the table's time; warn where 9.3 became the 30th."""
+    reading.filled = reading.filled.with_cells(dict(_days_in_one_order(reading)))
     if (span := reading.span) is None:
         return
     days = list(whole_days(reading.filled, reading.table.rows, reading.plan.blocks, span))
+    if reading.answers.is_record:
+        days = [found for found in days if not found[3] and span[0] <= found[2] <= span[1]]
     reading.filled = reading.filled.with_cells({(row, c.index): day_cell(day) for row, c, day, _text in days})
     for row, column, day, text in days:
         if text:
@@ -33,6 +40,40 @@ def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
             yield reading.reporter.finding(
                 "sheet-day-guessed", row, column.index, under=column.field.name, **facts
             )
+
+
+def _days_in_one_order(reading: TableReading) -> Iterator[tuple[tuple[int, int], Cell]]:
+    """Yield the dates of each column in which only one order of year, month and day fits all cells."""
+    grid = reading.filled
+    for column in (c for block in reading.plan.blocks for c in block.columns if c.field.type == "date"):
+        cells = ((row, grid.rows[row][column.index]) for row in reading.table.rows)
+        found = {
+            r: m for r, c in cells if c.kind is Kind.TEXT and (m := UNORDERED_DAY.fullmatch(c.text.strip()))
+        }
+        # Only a row's own date lies in the table's time, and so may go without its year.
+        span = reading.span if column.field.role == "date" else None
+        fitting = set()
+        for order in _ORDERS if found else ():
+            with suppress(ValueError):
+                fitting.add(tuple(_day_in_order(match, order, span) for match in found.values()))
+        if len(fitting) == 1:
+            yield from (
+                ((row, column.index), day_cell(day)) for row, day in zip(found, *fitting, strict=True)
+            )
+
+
+def _day_in_order(match: re.Match[str], order: Sequence[int], span: tuple[date, date] | None) -> date:
+    year, month, day = (match[index + 1] or "" for index in order)
+    if len(year) == len("2026"):
+        return date(int(year), int(month), int(day))
+    # A spreadsheet shows 10.10 as 10.1.
+    may_lack_zero = not year and match[0].endswith((".1", ".2", ".3"))
+    if span is None or span[0].year != span[1].year or year not in ("", f"{span[0]:%y}") or may_lack_zero:
+        raise ValueError
+    found = date(span[0].year, int(month), int(day))
+    if not span[0] <= found <= span[1]:
+        raise ValueError
+    return found
 
 
 def whole_days(

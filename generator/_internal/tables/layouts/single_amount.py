@@ -145,7 +145,7 @@ def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
     side = (title_side or answered) if answered else heading_sides.get(amount.column, "")
     rows = (draft.grid.rows[row][draft.first : draft.last + 1] for row in negative)
     if title_side or all(any(_REVERSAL.search(cell.text) for cell in cells) for cells in rows):
-        return side or (_SIGNED if negative else "")
+        return side or (_SIGNED if negative and not draft.answers.is_record else "")
     # A minus that reverses nothing marks an expense, unless the others are declared to be expenses too.
     return _SIGNED if side != "expense" or "交易" in amount.text else answered
 

@@ -61,6 +61,7 @@ class FigureLine:
     may_be_entry: bool = False
     voucher: str = ""
     is_answered: bool = False  # the clerk has said what this very row is
+    is_settled: bool = False  # a stated category, or a record's own full form, makes it an entry
 
     @property
     def sole_figure(self) -> Decimal | None:
@@ -89,3 +90,4 @@ class TableFacts:
     last_day: str = ""
     is_searched: bool = True
     stated_closings: tuple[Decimal, ...] = ()
+    is_opened_later: bool = False  # a check holds the first row against the last period

@@ -17,7 +17,13 @@ from generator._internal.formats.cells.cell_parser import read_cell
 from generator._internal.formats.cells.grid import Kind, column_name
 from generator._internal.formats.cells.header_names import is_serial, side_in
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.formats.cells.row_words import Role, proposed_role, sounds_like_payment
+from generator._internal.formats.cells.row_words import (
+    Role,
+    balance_role,
+    names_only_a_sum,
+    proposed_role,
+    sounds_like_payment,
+)
 from generator._internal.model.surnames import SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding
@@ -39,7 +45,13 @@ from generator._internal.tables.rows.row_kinds import (
     total_word,
 )
 from generator._internal.tables.rows.row_records import ReadContext, Record, opening_category
-from generator._internal.tables.schema_roles import account_columns, added_up, ledger_sides, money_names
+from generator._internal.tables.schema_roles import (
+    account_columns,
+    added_up,
+    is_needed,
+    ledger_sides,
+    money_names,
+)
 
 _ZERO = Decimal(0)
 _HALF_CENT = Decimal("0.005")
@@ -63,7 +75,8 @@ class SheetRow:
 def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Decimal | None) -> TableFacts:
     """Return what the search for a table's structure must know besides its lines."""
     schema, fields = context.schema, added_up(context.schema)
-    is_searched = any(column.unit in ("元", "亩") for column in fields) and not context.options.keeps_plain
+    is_export = context.options.keeps_plain and not context.is_record
+    is_searched = any(column.unit in ("元", "亩") for column in fields) and not is_export
     return TableFacts(
         names=tuple(column.name for column in fields),
         money=money_names(schema),
@@ -71,6 +84,7 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
         opening=opening,
         closings=tuple(closings),
         is_searched=is_searched and not schema.rows.has_sums,
+        is_opened_later=context.is_record,
     )
 
 
@@ -167,12 +181,20 @@ class LineMaker:
         )
         is_place = bool(self._role["person"]) and is_place_name(label)
         line.is_summary = not has_label or is_place or self._sums_its_column(record.row, column)
+        line.is_settled = line.worded is None and self._is_settled(record, line)
         self._marks.append((line, self._marks_of(record)))
         return line
 
     def finish(self) -> None:
         """Note which lines lack the marks that the block's entries have."""
         entries = [marks for line, marks in self._marks if line.worded is None]
+        quantity = self._context.schema.name_of("quantity") or ""
+        if len({line.amounts.get(quantity) for line, _marks in self._marks}) == 1:
+            # A total may repeat the number of months that all its rows have.
+            for line, _marks in self._marks:
+                line.as_total = tuple(
+                    {n: a for n, a in sums.items() if n != quantity} for sums in line.as_total
+                )
         common_marks = {name for marks in entries for name, is_there in marks.items() if is_there}
         is_numbered = bool(common_marks & {"serial", "date"})
         for name in common_marks & {"group", "details"}:
@@ -195,6 +217,17 @@ class LineMaker:
                 line.likeness = min(line.likeness, Likeness.WORDS)
             if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
+
+    def _is_settled(self, record: Record, line: FigureLine) -> bool:
+        schema, is_own = self._context.schema, self._context.is_record and self._context.has_own_heading
+        if not self._sides:
+            needed = (record.cells[field.name] for field in schema.fields if is_needed(field, schema))
+            return is_own and not line.label.endswith("计") and all(needed)
+        category = record.cells.get(self._role["category"], "")
+        if not category or category == schema.field_named(self._role["category"]).default:
+            return False
+        is_other = all(map(line.amounts.get, self._sides)) or names_only_a_sum(line.label)
+        return not is_other and (is_own or line.hint is not Role.PART)
 
     def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
         cells, lead = self._context.grid.rows[line.row], self._index_by_field.get(self._label_field)
@@ -239,9 +272,10 @@ class LineMaker:
 
     def _role_from_words(self, record: Record, kind: RowKind, label: str) -> Role | None:
         if kind is RowKind.RECORD:
-            return (
-                Role.OPENING if self._sides and opening_category(self._context, record.cells, label) else None
-            )
+            if self._sides and opening_category(self._context, record.cells, label):
+                return Role.OPENING
+            is_unclassified = self._sides and not record.cells.get(self._role["category"])
+            return Role.OPENING if is_unclassified and balance_role(label) is Role.OPENING else None
         cells = self._context.grid.rows[record.row][self._block.first : self._block.last + 1]
         word = total_word(cells)
         if self._sides and not word and closing_word(cells):

@@ -61,7 +61,7 @@ def ask_about_openings(
     facts: TableFacts,
 ) -> None:
     """Report an opening balance that no later balance verifies, if it may be a deficit or outdated."""
-    if facts.sides is None or facts.stated_closings:
+    if facts.sides is None or facts.stated_closings or (context.is_record and context.has_own_heading):
         return
     lines = [row.line for row in rows if row.line is not None]
     openings = [line for line in lines if structure.roles.get(line) is Role.OPENING]

@@ -111,12 +111,12 @@ class Summaries:
                 self._context.report("sheet-above-heading", row)
 
     def ask_about_doubts(self) -> None:
-        """Ask about each doubtful line; one question stands for all lines with the same label."""
+        """Ask about each doubtful line; a clerk's answer holds for all lines with the same label."""
         asked = set()
         for line, role in sorted(
             self._structure.doubts.items(), key=lambda doubt: (doubt[0].row, doubt[0].block)
         ):
-            if line.label in asked:
+            if line.label in asked and not self._context.is_record:
                 continue
             asked.add(line.label or str(line.row))
             message_args: dict[str, Any] = {

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.amounts import written
-from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions, read_cell
+from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
 from generator._internal.formats.cells.header_names import side_marked
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -31,6 +32,7 @@ from generator._internal.tables.heading.header_rows import (
     TableBlock,
 )
 from generator._internal.tables.schema_roles import opening_words
+from generator._internal.tables.spellings import spell
 from generator._internal.tables.sums.claim import Claim
 
 
@@ -108,7 +110,7 @@ class ReadContext:
 
     ``constants`` are values for fields that the sheet lacks, ``added`` the indexes of such columns.
     ``filled`` maps vertically merged cells to their top cell. ``has_open_columns``: the column mapping has
-    errors.
+    errors. ``is_record``: see ``Answers``. A table that ``has_own_heading`` is headed as cunwu writes it.
     """
 
     grid: Grid
@@ -123,6 +125,9 @@ class ReadContext:
     captions: list[str] = field(default_factory=list)
     unit_rows: Collection[int] = ()
     has_open_columns: bool = False
+    is_record: bool = False
+    has_own_heading: bool = False
+    heading_width: int = 0
 
     def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
         """Add the finding ``code`` at a cell, row or column."""
@@ -208,7 +213,7 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
     """Take the unit written beside a quantity; report a unit that contradicts the row's unit column."""
     quantity, measure = (context.schema.name_of(role) for role in ("quantity", "measure"))
     column = block.column_of(quantity) if quantity is not None else None
-    if column is None or measure is None:
+    if column is None or measure is None or (context.is_record and not cells[measure]):
         return
     text = context.grid.rows[row][column.index].text
     unit = measure_in(text)
@@ -252,20 +257,17 @@ def opening_record(
         cells |= {name: "" for name in amount_columns if cells[name] and Decimal(cells[name])}
     if summary_column is not None and summary_column not in record.added.values():
         cells[summary_column] = cells[summary_column] or label
-    filled = []
+    filled, first_day = [], context.options.first_day
     if kind is not None and cells[kind] not in opening_words(context.schema):
         words = schema.rows.openings or sorted(opening_words(schema))
         allowed = [word for word in words if word in schema.field_named(kind).constraints.get("enum", words)]
         cells[kind] = opening_category(context, cells, label) or next(iter(allowed), cells[kind])
         filled.append(kind)
-    if (
-        day is not None
-        and day not in problem_columns
-        and not cells[day]
-        and context.options.first_day is not None
-    ):
-        cells[day] = context.options.first_day.isoformat()
+    if day is not None and day not in problem_columns and not cells[day] and first_day is not None:
+        cells[day] = first_day.isoformat()
         filled.append(day)
+    if day is not None and first_day and kind in filled and cells[day] == str(first_day - timedelta(days=1)):
+        cells[day] = first_day.isoformat()  # what last month ended with is what this one begins with
     if filled:
         problems = (
             *problems,
@@ -301,10 +303,15 @@ def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
 def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
     if column.shared:
         cell = text_cell(part_of_term(cell.text, column.shared))
-    parsed: Answer = read_cell(cell, column.field, context.options, column.factor)
+    if context.is_record:
+        parsed = spell(cell.text, column.field, context.options, column.factor)
+    else:
+        parsed = read_cell(cell, column.field, context.options, column.factor)
     if isinstance(parsed, str):
         return parsed
-    return odd_cell(context, parsed, row, column)
+    finding = problem_finding(context.reporter, parsed, column.field, row, column.index)
+    context.reading.findings.append(replace(finding, is_unread=cell is context.grid.rows[row][column.index]))
+    return ""
 
 
 def odd_cell(context: ReadContext, problem: CellProblem, row: int, column: MappedColumn) -> str:

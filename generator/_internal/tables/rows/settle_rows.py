@@ -113,16 +113,17 @@ def _add_record(
 ) -> None:
     line, record, reading = sheet_row.line, sheet_row.record, context.reading
     assert line is not None and record is not None
-    if _is_cut_short(context, block, sheet_row.row):
+    if _is_shifted(context, block, sheet_row.row):
         row = sheet_row.row
-        context.report("row-cells", row, cells=context.grid.widths[row], columns=_original_width(context))
+        context.report("row-cells", row, cells=context.grid.widths[row], columns=context.heading_width)
         return
     problems = sheet_row.problems
     if line in structure.roles:
         record, problems = opening_record(context, record, line.label, line.sole_figure, problems)
     if line not in structure.doubts:
         reading.findings.extend(problems)
-    groups.fill(record.cells)
+    if not context.is_record or groups.is_required:
+        groups.fill(record.cells)
     has_balance = line.balance is not None or (record.is_opening and line.sole_figure is not None)
     reading.records.append(
         replace(record, is_summed=line in structure.totals.summed, has_balance=has_balance)
@@ -211,14 +212,13 @@ def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]
             )
 
 
-def _original_width(context: ReadContext) -> int:
-    """Return how many columns the sheet has without those that were added."""
-    return min(context.added, default=context.grid.width)
-
-
-def _is_cut_short(context: ReadContext, block: TableBlock, row: int) -> bool:
-    """Return whether a CSV row has too few cells: a missing cell shifts all later ones."""
-    widths = context.grid.widths
-    if not widths or widths[row] == (width := _original_width(context)):
-        return False
-    return widths[row] <= max((column.index for column in block.columns if column.index < width), default=0)
+def _is_shifted(context: ReadContext, block: TableBlock, row: int) -> bool:
+    """Return whether a CSV row has too few or too many cells, which may have moved a figure."""
+    width, cells = context.heading_width, context.grid.rows[row]
+    length = context.grid.widths[row] if width else 0
+    if length >= width:
+        return context.is_record and length > width
+    # A row may stop before its empty remarks.
+    absent = [column.field for column in block.columns if length <= column.index < width]
+    is_remarks = all(field.type == "string" and not field.is_required for field in absent)
+    return bool(absent) and not (context.is_record and is_remarks and not cells[length - 1].is_blank)

@@ -11,8 +11,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
-from generator._internal.formats.cells.grid import Cell, Grid, text_cell
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
@@ -22,7 +21,7 @@ from generator._internal.tables.cell_findings import FindingFactory, SkippedKind
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.footers import read_footer
 from generator._internal.tables.heading.header_rows import TableBlock
-from generator._internal.tables.heading.split_tables import SheetTable, row_texts
+from generator._internal.tables.heading.split_tables import SheetTable, has_own_heading, row_texts
 from generator._internal.tables.layouts.bank_sides import settle_sides
 from generator._internal.tables.rows.figure_line import TableFacts
 from generator._internal.tables.rows.loose_figures import LooseFigures
@@ -36,9 +35,6 @@ from generator._internal.tables.rows.row_answers import RowAnswers
 from generator._internal.tables.rows.row_kinds import (
     RowKind,
     caption_side,
-    closing_word,
-    role_of,
-    says_nothing,
 )
 from generator._internal.tables.rows.row_records import (
     ReadContext,
@@ -48,7 +44,8 @@ from generator._internal.tables.rows.row_records import (
 )
 from generator._internal.tables.rows.settle_rows import settle_rows
 from generator._internal.tables.rows.stated_figures import stated_entries, stated_households
-from generator._internal.tables.schema_roles import is_ledger, ledger_sides
+from generator._internal.tables.rows.table_kinds import is_complete, row_kinds_of
+from generator._internal.tables.schema_roles import ledger_sides
 from generator._internal.tables.sums.balance_chain import runs_backwards
 from generator._internal.tables.sums.claim import Claim
 from generator._internal.tables.sums.find_structure import Structure, find_structure
@@ -79,13 +76,21 @@ def read_rows_of(
         grid, schema, options, parsed_constants, plan.added, reporter, _merge_tops(grid), table_rows
     )
     context = replace(
-        context, unit_rows=unit_rows, has_open_columns=any(r.finding.is_error for r in plan.findings)
+        context,
+        unit_rows=unit_rows,
+        has_open_columns=any(r.finding.is_error for r in plan.findings),
+        is_record=given.is_record,
+        has_own_heading=has_own_heading(grid, table, schema),
+        heading_width=max(grid.widths[table.heading.row :][: table.heading.depth], default=0),
     )
     _skip_titles(context, table)
     rows, loose_figures, facts = _parse_rows(context, table, plan.blocks, closings, answers)
     lines = [row.line for row in rows if row.line is not None]
     if facts.sides and len(plan.blocks) == 1:
-        table_rows.is_backwards = runs_backwards(lines, facts)
+        is_in_order = context.is_record and context.has_own_heading
+        voucher = context.schema.name_of("voucher") or ""
+        vouchers = [text for row in rows if row.record and (text := row.record.cells.get(voucher))]
+        table_rows.is_backwards = not is_in_order and runs_backwards(lines, facts, vouchers)
         in_order = lines[::-1] if table_rows.is_backwards else lines
         if swapped := settle_sides(context, table, plan, in_order, facts, answers):
             plan.blocks[0] = swapped
@@ -153,7 +158,7 @@ def _read_block(
     maker, rows, month, section = LineMaker(context, block), [], "", 0
     findings = context.reading.findings
     context.captions.clear()
-    for row, kind in _row_kinds(context, table, block, loose_figures.answers).items():
+    for row, kind in row_kinds_of(context, table, block, loose_figures.answers).items():
         sheet_row = SheetRow(row, number, kind)
         rows.append(sheet_row)
         if side := caption_side(context.grid.rows[row]):
@@ -169,7 +174,10 @@ def _read_block(
         sheet_row.problems = tuple(findings[before:])
         del findings[before:]
         sheet_row.record, sheet_row.line = record, maker.line(record, kind, section)
-        if loose_figures.read_statement(sheet_row, block):
+        is_record = context.is_record and kind is RowKind.RECORD and sheet_row.line.amounts
+        if not (is_record and is_complete(context, block, row)) and loose_figures.read_statement(
+            sheet_row, block
+        ):
             sheet_row.record = sheet_row.line = None
     maker.finish()
     return rows
@@ -182,38 +190,6 @@ def _merge_tops(grid: Grid) -> dict[tuple[int, int], tuple[int, int]]:
         for merge in grid.merges
         for row in range(merge.top + 1, min(merge.bottom, len(grid.rows) - 1) + 1)
     }
-
-
-def _row_kinds(
-    context: ReadContext, table: SheetTable, block: TableBlock, answers: RowAnswers
-) -> dict[int, RowKind]:
-    """Return the kind that words propose for each row of a table, top to bottom."""
-    kinds = {}
-    for row in table.rows:
-        cells = context.grid.rows[row][block.first : block.last + 1]
-        filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
-        # Blank forms are numbered in advance, down to their last row.
-        is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
-        if filled and is_figure and filled <= set(block.serials):
-            kinds[row] = RowKind.NUMBERED
-        elif filled and answers.of_row(row, block) is Role.ENTRY:
-            kinds[row] = RowKind.RECORD
-        elif is_ledger(context.schema) and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
-            kinds[row] = RowKind.TOTAL
-        else:
-            kinds[row] = role_of(cells, len(block.columns), context.schema.rows.kept_totals)
-    counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
-    if all(
-        kind not in counted or says_nothing(_besides_serials(context, block, row))
-        for row, kind in kinds.items()
-    ):
-        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
-    return kinds
-
-
-def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
-    cells = context.grid.rows[row]
-    return [cells[index] for index in range(block.first, block.last + 1) if index not in block.serials]
 
 
 def check_counts(

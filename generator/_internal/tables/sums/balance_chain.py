@@ -73,8 +73,8 @@ def _check_line(
     return True
 
 
-def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts) -> bool:
-    """Return whether a ledger has its newest entry on top: by its balances, else by its days."""
+def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts, vouchers: Sequence[str]) -> bool:
+    """Return whether a ledger has its newest entry on top: by balances, else by vouchers and days."""
     days = [line.day for line in lines if line.day and line.worded is None and line.flow]
     if not days or days[0] < days[-1]:
         return False
@@ -84,6 +84,8 @@ def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts) -> bool:
     )
     if forwards != backwards:
         return backwards > forwards
+    if len(vouchers) > 2 and all((len(a), a) < (len(b), b) for a, b in pairwise(vouchers)):
+        return False
     is_numbered_down = days[0] > days[-1] and all(first >= other for first, other in pairwise(days))
     # Two days in the wrong order are a typo, and an opening on top says which way the table runs.
     return is_numbered_down and len(set(days)) > 2 and lines[0].worded is not Role.OPENING

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
+from typing import Any
 
 from generator._internal.formats.cells.row_words import Role
 from generator._internal.model.frozen import frozen
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
 
 
 @frozen
@@ -27,3 +30,13 @@ class Claim:
     after: int | None = None
     field: str = ""
     is_aside: bool = False
+
+
+def wrong_counts(claims: Sequence[Claim], rows: int) -> Iterator[CellFinding]:
+    """Yield a finding for each number of households that is not that of the rows, which pages count."""
+    for claim in claims:
+        if claim.amount != rows:
+            message_args: dict[str, Any] = {"stated": claim.amount, "counted": rows}
+            location = answer_address(claim.sheet, claim.row, claim.column)
+            reporter = FindingFactory(claim.file, claim.sheet, bool)
+            yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **message_args)

@@ -8,16 +8,23 @@ table. LineSearch defines *suspects* and *edges*.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from itertools import islice
 
-from generator._internal.formats.cells.row_words import Role, speaks_of_all
+from generator._internal.formats.cells.row_words import (
+    Role,
+    balance_role,
+    names_only_a_balance,
+    names_only_a_sum,
+    speaks_of_all,
+)
 from generator._internal.model.frozen import frozen
-from generator._internal.tables.rows.figure_line import FigureLine, Likeness, TableFacts
+from generator._internal.tables.rows.figure_line import NET, FigureLine, Likeness, TableFacts
 from generator._internal.tables.sums.balance_chain import BalanceChain, follow_balances
 from generator._internal.tables.sums.check_totals import CheckedTotals, check_totals
 from generator._internal.tables.sums.line_search import LineSearch
+from generator._internal.tables.sums.repeated_figures import has_own_balance, repeated_figures
 from generator._internal.tables.sums.run_sums import Run, RunSums
 from generator._internal.tables.sums.worded_roles import Roles
 
@@ -71,16 +78,23 @@ def _structure_of(search: LineSearch) -> Structure:
         # Totals of two equal sides hold as well where the last payment is the closing.
         ends = (line for line in search.doubts if line in search.edges and line not in roles)
         doubts |= {line: Role.CLOSING for line in ends if line.flow < 0}
+    repeats = dict(repeated_figures(search)) if table_info.sides and table_info.is_searched else {}
+    doubts = {line: role for line, role in doubts.items() if not has_own_balance(line, search.chain)}
+    doubts |= {} if reconciled else repeats
     if doubts:
         # That two lines are equal does not show which of them is the total.
         runs = (run for line, run in totals.fitting.items() if run.size > 1 or line in search.worded)
-        summed = {line for run in runs for line in run.lines} & totals.summed
+        # Nor does a difference of the sides show that a bare line is no opening.
+        summed = {line for run in runs for line in run.lines if not (line.is_bare and NET in run.stated)}
+        summed &= totals.summed
         # The total of a two-sided sheet includes its opening and its closing.
         doubts = {
             line: role
             for line, role in doubts.items()
             if line not in summed or role in (Role.OPENING, Role.CLOSING, Role.BALANCE)
         }
+    doubts |= {line: role for line, role in repeats.items() if line in search.chain.moving}
+    doubts |= dict.fromkeys(_openings_by_closing(search, totals), Role.OPENING)
     doubts |= {line: Role.TOTAL for line in totals.missed if line not in search.worded}
     return Structure(roles, totals, doubts, frozenset({*reconciled, *totals.fitting}))
 
@@ -158,7 +172,11 @@ def _is_odd_suspect(
         return bool(line.label) and not (line.likeness and search.has_both_sides(line))
     if line.hint in (Role.OPENING, Role.CLOSING, Role.BALANCE):
         return line in search.edges or is_balance
-    if line.hint or (line in search.edges and (line.is_bare or line.figure == column.largest)):
+    if line.hint is Role.TOTAL and line.day and not names_only_a_sum(line.label):
+        return line.figure == column.largest  # 电费合计 is a payment, unless it may be the sum of the others
+    # Where other entries go without their day too, a small one at the end is like them.
+    is_bare = search.is_odd(line) if search.facts.sides else line.is_bare
+    if line.hint or (line in search.edges and (is_bare or line.figure == column.largest)):
         return True
     is_largest = line.figure == column.largest and 2 * column.largest > column.total
     return is_balance or (search.is_odd(line) and (has_totals or is_largest or not search.facts.sides))
@@ -171,7 +189,9 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
     others = column.total - column.largest
     is_large = column.count > 2 and line.figure == column.largest and column.largest >= _MIN_SHARE * others
     if search.facts.sides and line.day:
-        return is_balance or (is_large and column.largest <= _MAX_SHARE * others)
+        # Where money came in and went out, a total would have both sides: one side must be very close.
+        is_close = 30 * abs(column.largest - others) <= others or search.has_one_column
+        return is_balance or (is_large and is_close and column.largest <= _MAX_SHARE * others)
     # The head of a short list is often paid as much as the others together.
     is_alike = not (search.facts.sides or line.lacks_mark or any(other.likeness for other in search.edges))
     return is_balance or (is_large and (not is_alike or 6 * abs(column.largest - others) <= others))
@@ -207,7 +227,7 @@ def find_totals(search: LineSearch, block: Sequence[FigureLine], *, skips_suspec
             sums.pass_by(line, Role.TOTAL)
         else:
             sums.add(line)
-    for label, fitting in repeating.items():
+    for label, fitting in repeating.items() if is_downwards or not search.facts.sides else ():
         # A label that repeats the figure before it nearly wherever it stands.
         if repeats[label] > 1 and len(fitting) >= repeats[label] - 1:
             for line in fitting:
@@ -223,7 +243,9 @@ def _may_be_total(search: LineSearch, line: FigureLine, labels: set[str]) -> boo
 
 def _propose_total(search: LineSearch, line: FigureLine, run: Run, labels: set[str]) -> bool:
     """Propose as a total a line that equals a run's sum; True if no other evidence supports that."""
-    is_hinted = line.hint is Role.TOTAL and line.likeness < Likeness.CELLS
+    # 工资总额 with its day may be a payment that equals those before it.
+    is_hinted = line.hint is Role.TOTAL and (line.is_bare or not line.day or names_only_a_sum(line.label))
+    is_hinted = is_hinted and line.likeness < Likeness.CELLS
     if search.is_marked(line) or line.label in labels or is_hinted:
         search.propose(line, Role.TOTAL, is_sure=True)
         return False
@@ -234,13 +256,17 @@ def _propose_total(search: LineSearch, line: FigureLine, run: Run, labels: set[s
     is_early = bool(line.day) and any(term.day > line.day for term in terms)
     is_odd = search.is_odd(line)
     is_whole = line in search.edges and run.start == 0
+    if [term.label for term in terms] == [line.label]:
+        return False  # the same payment again
     if line.likeness or is_early:
         is_odd = is_odd or (line.is_bare and not search.facts.sides)
-        if (is_odd and len(terms) > 1 and line.likeness < Likeness.CELLS) or (is_whole and is_long):
+        if (is_odd and len(terms) > 1 and line.likeness < Likeness.CELLS) or (
+            is_whole and is_long and not (line.likeness and is_early)
+        ):
             search.propose(line, Role.TOTAL, is_sure=False)
     elif len(terms) > 1:
         is_odd = is_odd or (line.lacks_mark and is_whole and len(terms) > 2)
-        search.propose(line, Role.TOTAL, is_sure=is_odd and (is_whole or bool(labels)))
+        search.propose(line, Role.TOTAL, is_sure=is_odd and is_whole)
     elif is_odd:
         search.propose(line, Role.TOTAL, is_sure=False)
     elif terms and is_whole and (line.lacks_mark or line.day in ("", search.facts.last_day, terms[0].day)):
@@ -249,6 +275,17 @@ def _propose_total(search: LineSearch, line: FigureLine, run: Run, labels: set[s
     else:
         return not terms or line.day in ("", terms[0].day)
     return False
+
+
+def _openings_by_closing(search: LineSearch, totals: CheckedTotals) -> Iterator[FigureLine]:
+    """Yield a receipt of the month's first day, if a later line is the closing that would follow from it."""
+    is_opened = Role.OPENING in search.roles.values() or search.known_openings
+    first = next((line for line in search.lines if line not in search.roles), None)
+    if is_opened or not search.facts.is_opened_later or first not in search.unsettled or first is None:
+        return
+    is_closed = any(NET in run.stated and line.hint is not Role.TOTAL for line, run in totals.fitting.items())
+    if is_closed and first.flow > 0 and first.day.endswith("-01") and not first.likeness:
+        yield first
 
 
 def _is_about(figure: Decimal, balances: Iterable[Decimal]) -> bool:
@@ -274,9 +311,10 @@ def _find_opening(search: LineSearch) -> None:
         elif is_hinted and (line in search.edges or _is_about(figure, known)):
             # 项目剩余资金 in the middle of the month may be a receipt.
             is_late = line.hint is Role.BALANCE and bool(line.figure) and line.day > search.facts.first_day
-            search.propose(line, Role.OPENING, is_sure=is_first and is_alone and not known and not is_late)
+            is_named = (names_only_a_balance(line.label.partition("(")[0]) or not line.day) and not is_late
+            search.propose(line, Role.OPENING, is_sure=is_first and is_alone and not known and is_named)
         elif is_first and is_alone and not line.likeness and line.day in ("", search.facts.first_day):
-            is_unlike = bool(known) and not _is_about(figure, known)
+            is_unlike = not _is_about(figure, known) if known else search.facts.is_opened_later
             if line.is_bare or line.balance is not None or not is_unlike:
                 search.doubt(line, Role.OPENING)
         if line in search.roles:
@@ -310,15 +348,22 @@ def _find_closings(search: LineSearch) -> None:
     lines, net = search.unassigned_lines(), search.net()
     suspect = sum((line.flow for line in lines if line in search.suspects), Decimal(0))
     with_all, without_suspects = search.closings(net), search.closings(net - suspect)
+    totals = (line for line, role in search.worded.items() if role is Role.TOTAL)
+    is_balanced = any(search.has_both_sides(line) and not line.flow for line in totals)
+    is_closed = any(line.figure in without_suspects for line in lines if line in search.suspects)
     for line in lines:
         figure = line.sole_figure
-        is_placed = line in search.suspects or (line in search.edges and not search.is_plain_entry(line))
+        is_last = line in search.edges and not (is_closed or search.is_plain_entry(line))
+        is_placed = line in search.suspects or is_last
         if not (is_placed and figure and line.figure in (None, figure)):
             continue
         flow = Decimal(0) if line in search.suspects else line.flow
         if figure + line.flow in with_all or figure + flow in without_suspects:
             is_odd = line.is_bare and not line.likeness and line in search.edges
-            search.propose(line, Role.CLOSING, is_sure=is_odd or line.hint is not None)
+            # 上缴结余 may be a payment of all that was left, and 银行存款 a deposit of all the cash.
+            is_named = balance_role(line.label) or (names_only_a_balance(line.label) and line.flow >= 0)
+            is_hinted = bool(line.hint and (is_named or line.is_bare or is_balanced))
+            search.propose(line, Role.CLOSING, is_sure=is_odd or is_hinted)
         elif line in search.edges and line.flow < 0 and any(20 * abs(rest) < figure for rest in with_all):
             # A last payment that all but empties the account may be the closing, mistyped.
             search.doubt(line, Role.CLOSING)

@@ -34,12 +34,15 @@ class LineSearch:
     ) -> None:
         self.lines, self.facts, self.chain, self._is_bold = lines, facts, chain, is_bold
         self.blocks = in_blocks(lines)
+        self.has_one_column = len({line.column for line in lines if line.figure}) == 1
         self.worded, self.doubts = roles_by_words(lines, facts, chain)
         self.roles = dict(self.worded)
         if is_bold:
             self.roles |= self.doubts
         entries = [line for line in lines if line not in self.roles]
-        self.unsettled = {line for line in entries if line.worded is None and line not in chain.moving}
+        self.unsettled = {
+            line for line in entries if not (line.worded or line.is_settled or line in chain.moving)
+        }
         self.suspects = set(filter(self._is_suspect, self.unsettled))
         self.edges: set[FigureLine] = set()
         self.widen_edges()

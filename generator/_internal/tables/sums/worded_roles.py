@@ -12,7 +12,7 @@ from decimal import Decimal
 from functools import partial
 from itertools import accumulate, takewhile
 
-from generator._internal.formats.cells.row_words import Role
+from generator._internal.formats.cells.row_words import Role, names_only_a_sum
 from generator._internal.tables.rows.figure_line import FigureLine, Likeness, TableFacts
 from generator._internal.tables.sums.balance_chain import BalanceChain
 from generator._internal.tables.sums.check_totals import in_blocks
@@ -64,10 +64,12 @@ def _balance_before(line: FigureLine) -> Decimal:
 
 
 def _role_by_appearance(line: FigureLine, chain: BalanceChain) -> Role | None:
-    if line in chain.moving or line.likeness is Likeness.CELLS:
+    if line in chain.moving or line.likeness is Likeness.CELLS or (line.is_settled and line.figure):
         return None
     if line.balance is not None and not any(line.amounts.values()) and (line.hint or not line.likeness):
         return line.hint if line.hint in (Role.OPENING, Role.CLOSING) else Role.BALANCE
+    if line.hint is Role.OTHER and not (names_only_a_sum(line.label) or line in chain.still):
+        return None  # no figure in the table can prove 本年累计, so its label must say nothing else
     return line.hint if line.is_bare or line in chain.still or line.hint is Role.PART else None
 
 
@@ -101,7 +103,7 @@ def _find_breakdowns(block: Sequence[FigureLine], roles: Roles, doubts: Roles, c
         )
         # Below 本月结余 and 其中：现金, 银行存款 is no closing of its own.
         is_open = line not in roles or roles[line] is roles.get(whole) is Role.CLOSING
-        is_free = line.worded is None and is_open and line not in chain.moving
+        is_free = not (line.worded or line.is_settled or line in chain.moving) and is_open
         return bool(line.figure) and (
             roles.get(line) is Role.PART or (is_free and (line.is_bare or is_like_part))
         )

@@ -20,7 +20,6 @@ from generator._internal.importer.recognise.layouts.category_columns import join
 from generator._internal.importer.recognise.layouts.voucher_lists import reduce_vouchers
 from generator._internal.importer.recognise.meanings.payment_states import (
     report_states,
-    report_summary_states,
 )
 from generator._internal.importer.recognise.meanings.remark_meanings import REMARKS, report_remarks
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
@@ -63,7 +62,6 @@ class ColumnAdviser:
         for label in draft.labels:
             if vocabulary.is_left_out(label.upper, label.lower):
                 report_states(draft, label, "sheet-state-passed")
-        report_summary_states(draft)
         compare_sums_in_words(draft)
         return villages
 

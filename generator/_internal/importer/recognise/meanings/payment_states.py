@@ -17,8 +17,8 @@ from generator._internal.messages import _
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import answer_address
 from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.unpaid_rows import CALLED_VOID, OF_OTHER_MONEY, UNBOOKED
 from generator._internal.tables.heading.header_rows import HeadingLabel
-from generator._internal.tables.layouts.red_figures import says_reversal
 
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
 _GRANTING = "(?:批准?|准予|同意|通过|符合|合格|属实|认定|享受|纳入|救助|受理)"
@@ -35,30 +35,10 @@ _UNPAID = re.compile(
     r"|(?:下个?[月季期次批]度?|待|另行|以后)再?(?:一并)?[补重]?发放?|停发|缓发|(?:^|(?<=[,;。(已起]))(?:退出|停保|取消|清退)"
     r"|(?:停止|不再|不予)(?:发放?|享受|补贴)|去世|死亡|[已亡病]故|迁出|注销|放弃"
 )
-_UNBOOKED = re.compile(
-    r"(?:^|(?<=[,;。(:、—-]))(?:[此本该这]一?[笔行条项单]|款项?|钱)?(?:实际|[暂尚还仍先])?"
-    r"(?:(?:[未待]|没有?)(?:支付|付[款钱]?|收[款到]?|到[账帐]|[交缴][款钱纳]?|给钱?|结[账帐算]?|兑?现?付|发放?)"
-    r"|挂[账帐]|欠[付着]|(?<=[尚暂仍还])欠|赊[账帐欠购销]?的?|应[收付](?:未[收付])?|打?[欠白]条"
-    r"|(?:下个?月|年底|以后)再?(?:支付|[付交给收]|结[账帐算]?))(?=$|[,(:;。)、])"
-)
-# A summary that begins so is about money that has not moved.
-_NO_CASH = lazy_regex(
-    "应[收付交缴发]|计划(?!生育|免疫)|[拟待](?![遇制稿])|欠(?![款费])|预计|准备|打算|将要?[付收购买]|[暂尚还]?[未没]有?[付收交到结给发]|[尚暂]欠|赊|挂[账帐]"
-    "|(?:下个?[月季周]|明年|年底)[再要将应拟需]|计提|摊销|提折旧|(?:固定资产)?折旧$"
-)
-_VOID = lazy_regex(
-    r"(?:^|(?<=[,;。(:、—\[【-]))(?:[此本该这]一?[笔行条项单张])?已?(?:作废|无效|不算)(?=$|[,(:;。)、\]】-])"
-    r"|[此本该这]一?[笔行条]已?作废|(?<![票据证])作废$"
-)
 _FIGURE = r"([0-9]+(?:\.[0-9]+)?)"
 _PAID = lazy_regex(rf"实际?[发付领]放?:?{_FIGURE}(?:元|$|[,;。)](?![0-9]))")
 _MONTHLY = lazy_regex(rf"(?:每人?月|月标准):?{_FIGURE}元?|{_FIGURE}元?/(?:人[/·.]?)?月")
 _EACH_MONTH = lazy_regex("(?:每月|/月|月标准)(?![^,;。]*[0-9])")
-_FIRST_CLAUSE = lazy_regex("^[^,;。(]*")
-# The remark is about other money than the row's, or the matter has been put right.
-_OF_OTHER_MONEY = lazy_regex(
-    "上[月季期年次批]|去年|含|余款|尾款|其余|剩余|已经?(?:[补重]发|[补重]打|领|到[账帐]|发|付|代领)|下[月季]度?起"
-)
 _DONE = lazy_regex(
     rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
     rf"|(?:情况属实,?|已|拟)?(?:审[批核])?{_GRANTING}[^不未没待]*"
@@ -92,12 +72,12 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     states = {text: match[0] for text in set(texts.values()) if (match := _FAILED.search(text))}
     if draft.vocabulary.sides and any(column.index == label.column for column in draft.columns):
         states = {}  # 退回 in a ledger's remark is what the entry is for
-    unpaid_pattern = _UNBOOKED if draft.vocabulary.sides else _UNPAID
+    unpaid_pattern = UNBOOKED if draft.vocabulary.sides else _UNPAID
     for text in set(texts.values()) - set(states):
         if (
             (draft.is_of_payments and (match := _REFUSED.search(text)))
-            or ((match := unpaid_pattern.search(text)) and not _OF_OTHER_MONEY.search(text))
-            or (draft.vocabulary.sides and (match := _VOID.search(text)))
+            or ((match := unpaid_pattern.search(text)) and not OF_OTHER_MONEY.search(text))
+            or (draft.vocabulary.sides and (match := CALLED_VOID.search(text)))
         ):
             states[text] = match[0]
     blank: list[int] = []
@@ -150,26 +130,6 @@ def says_settled(draft: BlockDraft, label: HeadingLabel) -> bool:
     if _WHETHER_SETTLED.search(label.text):
         return bool(texts - {*_NO, "未结清", "未还清"})
     return any(map(_SETTLED.search, texts))
-
-
-def report_summary_states(draft: BlockDraft) -> None:
-    """Report each entry of a ledger whose summary calls it void or unpaid; a reversal may say so."""
-    label = draft.in_role("lead")
-    if label is None or not draft.vocabulary.sides:
-        return
-    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
-    for row, text in draft.cells.texts(label).items():
-        # 付上月电费（未付） is about the row's own money.
-        is_about_row = not _OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text))
-        match = (
-            _VOID.search(text) or _NO_CASH.match(text) or (_UNBOOKED.search(text) if is_about_row else None)
-        )
-        if match is None or row in draft.plan.passed or row in draft.answers.answered:
-            continue
-        figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
-        if any(figures) and not (min(figures) < 0 and says_reversal(text)):
-            cell = answer_address(draft.reporter.sheet, row, label.column)
-            draft.report("sheet-summary-state", row, label.column, state=match[0], cell=cell)
 
 
 def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str]:

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.resource import Resource
-from generator._internal.records.csv_file import canonical_csv
+from generator._internal.records.csv_file import canonical_csv, read_csv
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.source_file import SourceFile
+from generator._internal.records.table_reader import TableReader
 
 
 def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator[tuple[SourceFile, bytes]]:
@@ -36,7 +37,11 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
             before, schema = file.read(), schemas.get(file.display_path)
             if schema is not None and isinstance(before, bytes):
                 after = canonical_csv(before, schema, file.display_path)
-                if after != before:
+                # Its total may be all that tells an entry from another total.
+                if after != before and not any(
+                    one.code == "row-doubt"
+                    for one in read_csv(after, file.display_path, TableReader(schema))[1]
+                ):
                     yield file, after
 
 

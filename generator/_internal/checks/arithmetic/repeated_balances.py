@@ -1,0 +1,67 @@
+"""Asks about a ledger's row that repeats a balance which only the period before can give.
+
+The reader of tables asks the same where the file itself has its opening.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.checks.arithmetic.derived_amounts import Amounts, series_columns
+from generator._internal.formats.cells.row_words import Role, sounds_like_payment
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import ZERO, Table
+from generator._internal.records.row_doubts import lines_with_category, row_doubt
+
+# A last row within this share of the balance may be the closing, mistyped.
+_NEAR = Decimal("0.02")
+_ROLES = ("category", "income", "expense", "balance", "date")
+
+
+def rows_like_balances(resource: Resource, amounts: Amounts) -> Iterator[int]:
+    """Yield each row without a category whose amount is the balance before it, or the opening."""
+    table, schema = resource.table, resource.table.schema
+    category, income, expense, balance, day = (schema.name_of(role) or "" for role in _ROLES)
+    if schema.rows.accounts is None or not (table.has_default(category) and income and expense):
+        return
+    default, opening = schema.field_named(category).default, ZERO
+    for row, (added, taken) in enumerate(zip(table.amounts(income), table.amounts(expense), strict=True)):
+        after = amounts.get((balance, row))
+        if after is None or added == taken or table.column(category)[row] != default:
+            continue
+        is_end = row + 1 == len(table) and bool(day) and table.column(day)[row] == resource.period.end
+        before = abs(after - added + taken)
+        opening = opening or before
+        is_balance = abs(abs(added - taken) - before) <= (_NEAR * before if is_end else 0)
+        # An opening that was not corrected with the month before no longer equals its closing.
+        is_outdated = not row and 2 * abs(added - before) < before and not _reads_as_receipt(table, row)
+        if is_balance or is_outdated or (added and added == opening):
+            yield row
+
+
+def _reads_as_receipt(table: Table, row: int) -> bool:
+    label, voucher = (table.texts.get(table.schema.name_of(role) or "") for role in ("lead", "voucher"))
+    return bool(voucher and voucher[row]) or sounds_like_payment(label[row] if label else "")
+
+
+def repeated_balances(resource: Resource, amounts: Amounts) -> Iterator[Finding]:
+    """Yield an error for each such row that has no balance of its own, and no finding yet."""
+    table, asked = resource.table, {finding.place.line for finding in resource.findings}
+    income, balance = (table.schema.name_of(role) or "" for role in ("income", "balance"))
+    for row in rows_like_balances(resource, amounts):
+        keys, place = table.keys(series_columns(resource.item)), Place(resource.path, table.lines[row])
+        own = (index for index in range(len(table)) if keys[index] == keys[row])
+        # A balance here or further down is held against the row by the check of balances.
+        if place.line in asked or any(
+            index >= row and table.column(balance)[index] is not None for index in own
+        ):
+            continue
+        if keys.index(keys[row]) == row and table.column(income)[row]:
+            yield Finding.of("opening-as-income", replace(place, column=income))
+        else:
+            cells = {name: texts[row] for name, texts in table.texts.items()}
+            yield row_doubt(place, _("结余"), lines_with_category(cells, table.schema), Role.BALANCE)

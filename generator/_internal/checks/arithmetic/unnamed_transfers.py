@@ -1,0 +1,31 @@
+"""Asks about two rows without a category that may only move money between accounts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
+
+_ROLES = ("category", "account", "date", "income", "expense")
+
+
+def unnamed_transfers(resource: Resource) -> Iterator[Finding]:
+    """Yield an error for each such row that another account of its owner mirrors on the same day."""
+    table, check = resource.table, resource.item.check(RunningBalance)
+    category, account, day, income, expense = (table.schema.name_of(role) or "" for role in _ROLES)
+    if not (check and category in check.transfers and account and day and table.has_default(category)):
+        return
+    keys = table.keys((day, *(name for name in check.by if name != account)))
+    default, accounts = table.schema.field_named(category).default, table.column(account)
+    waiting: dict[object, int] = {}
+    for row, (added, taken) in enumerate(zip(table.amounts(income), table.amounts(expense), strict=True)):
+        if added == taken or table.column(category)[row] != default:
+            continue
+        other = waiting.get((keys[row], taken - added), row)
+        if accounts[other] == accounts[row]:
+            waiting[keys[row], added - taken] = row
+        else:
+            place, name = Place(resource.path, table.lines[row]), check.transfers[category][0]
+            yield Finding.of("transfer-doubt", place, line=table.lines[other], category=name)

@@ -1,0 +1,121 @@
+"""Words the reader's questions for a committed file, whose clerk can answer them only in the file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT
+from generator._internal.formats.cells.grid import parse_cell_name
+from generator._internal.formats.cells.row_words import ANSWERS
+from generator._internal.formats.cells.units import amounts_in_words
+from generator._internal.model.finding import Finding, Place
+from generator._internal.records.row_doubts import OF_A_COLUMN, lines_with_category, row_doubt
+from generator._internal.tables.cell_findings import CellFinding
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.heading.split_tables import row_texts
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import is_ledger, is_needed, ledger_sides
+from generator._internal.tables.sums.claim import wrong_counts
+from generator._internal.tables.table_reading import TableReading
+
+_HEADING_CODES = ("header-duplicate", "header-unit")
+_WRONG_TOTALS = ("sheet-total", "sheet-total-balance")
+_UNPLACED = ("sheet-row-unplaced", "sheet-table-above", "sheet-total-unread")
+
+
+def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
+    """Return what is wrong with the headings, if that leaves the rows without a reading."""
+    found = []
+    for reading in readings:
+        schema, place = reading.schema, Place(reading.reporter.file, reading.table.heading.row + 1)
+        own = [one.finding for one in reading.plan.findings if one.finding.code.startswith("header-")]
+        missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
+        if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
+            missing = {reading.plan.numbered.name: None, **missing}
+        if any(finding.code in _HEADING_CODES for finding in own):
+            found += own
+        elif missing:
+            place = replace(place, column=next(iter(missing)))
+            found += [Finding.of("header-missing", place, column="、".join(missing)), *own]
+    if len(readings) > 1 and not found and not _are_two_sides(readings):
+        found.append(
+            Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))
+        )
+    return found
+
+
+def _are_two_sides(readings: Sequence[TableReading]) -> bool:
+    """Return whether the tables of a file are a ledger's income and its expense."""
+    sides = ledger_sides(readings[0].schema) or ()
+    filled = [side for one in readings for side in sides if any(r.cells[side] for r in one.records)]
+    return len(readings) == len(sides) and len(filled) == len(set(filled))
+
+
+def file_findings(readings: Sequence[TableReading], records: Sequence[Record]) -> list[Finding]:
+    """Return the findings of a file's tables. What they report of a single cell, validation reports too."""
+    found: dict[object, Finding] = {}
+    asked = [(reading, one) for reading in readings for one in _questions(reading, len(records))]
+    # A row or column that was not read would explain a wrong total.
+    is_whole = not any(
+        one.is_unread or one.finding.code in ("row-cells", *_UNPLACED) for _reading, one in asked
+    )
+    shifted = {one.finding.place.line for _reading, one in asked if one.finding.code == "row-cells"}
+    for reading, one in asked:
+        code, place = one.finding.code, one.finding.place
+        is_explained = code != "row-cells" and place.line in shifted
+        if is_explained or (code in _WRONG_TOTALS and not is_whole):
+            continue
+        if finding := _worded(reading, one, records):
+            key = place.column if code in OF_A_COLUMN else place.line
+            found.setdefault((finding.code, key), finding)
+    return list(found.values())
+
+
+def _questions(reading: TableReading, count: int) -> Iterator[CellFinding]:
+    yield from reading.rows.findings
+    if not is_ledger(reading.schema):
+        yield from wrong_counts(reading.rows.claims, count)
+    for skipped in reading.rows.skipped:
+        if skipped.row is not None and not skipped.is_understood and skipped.role is None:
+            texts = row_texts(reading.grid, skipped.row - 1)
+            if len(texts) > 1 or any(amounts_in_words(text[:CELL_LIMIT]) for text in texts):
+                yield reading.reporter.finding("line-unread", skipped.row - 1)
+
+
+def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]) -> Finding | None:
+    finding, place, facts = asked.finding, asked.finding.place, asked.finding.facts
+    if finding.code in _WRONG_TOTALS:
+        gap = abs(Decimal(str(facts["stated"])) - Decimal(str(facts["counted"])))
+        return Finding.of("total-wrong", place, gap=f"{gap:,f}")
+    if finding.code == "sheet-row-doubt" and (cell := parse_cell_name(asked.cell)):
+        lines = _lines_to_write(reading, cell, records)
+        return row_doubt(place, str(facts["what"]), lines, ANSWERS[str(facts["answer"])])
+    if finding.code in _UNPLACED or (finding.code == "sheet-above-heading" and _has_amount(reading, place)):
+        return Finding.of("row-unread", place)
+    if finding.code in ("sheet-figure-unplaced", "line-unread"):
+        return Finding.of("line-unread", place)
+    if not finding.is_error or (asked.is_unread and finding.code not in OF_A_COLUMN):
+        return None
+    if place.line is None:
+        place = replace(place, line=reading.table.heading.row + 1)
+    return replace(finding, place=place, hint=finding.sheet_hint)
+
+
+def _has_amount(reading: TableReading, place: Place) -> bool:
+    """Return whether a row above the heading has a figure in a column of figures, as an entry would."""
+    cells = reading.grid.rows[(place.line or 1) - 1]
+    columns = (c for block in reading.plan.blocks for c in block.columns if c.index < len(cells))
+    return any(column.field.unit and figure_in(cells[column.index]) for column in columns)
+
+
+def _lines_to_write(
+    reading: TableReading, cell: tuple[int, int], records: Sequence[Record]
+) -> Sequence[Mapping[str, str]]:
+    """Return a ledger's row by its headings, with a category; nothing for a row of any other table."""
+    block = next((n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last), 0)
+    record = next((r for r in records if (r.row, r.block) == (cell[0], block)), None)
+    if record is None or not ledger_sides(reading.schema):
+        return []
+    return lines_with_category(record.cells, reading.schema)

@@ -1,0 +1,62 @@
+"""Splits the text of a committed CSV file into a grid, and finds its tables."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator._internal.formats.cells.grid import BLANK, Cell, Grid, Kind
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.text_file import TextProblem, split_text
+from generator._internal.formats.csv_layout import SEPARATORS, early_rows
+from generator._internal.tables.heading.header_rows import find_headings, heading_at
+from generator._internal.tables.heading.split_tables import (
+    SheetTable,
+    cut_tables,
+    names_other_side,
+    row_texts,
+)
+from generator._internal.tables.layouts.digit_columns import with_joined_digits
+
+_HEAD_CHARACTERS = 100_000
+_LONGEST_HEADING = 60
+_CONFLICT_MARKERS = ("<<<<<<<", "=======", ">>>>>>>", "|||||||")
+
+
+def committed_tables(text: str, vocabulary: Vocabulary) -> tuple[Grid, list[SheetTable]]:
+    """Return the grid of a file and its tables, of which there is at least one; raises TextProblem."""
+    names = [field.name for field in vocabulary.schema.columns_of(())]
+    if not text.strip(f'{SEPARATORS}"\r\n \u3000'):
+        raise TextProblem("file-empty", None, {"header": "，".join(names)})
+    separator, matches = _separator(text[:_HEAD_CHARACTERS], vocabulary)
+    grid = with_joined_digits(split_text(text, separator, "", _cell))
+    first = next(row for row in range(len(grid.rows)) if row_texts(grid, row))
+    headings = find_headings(grid, vocabulary) if matches else []
+    # One known word is a heading only in the first row: further down it may be a cell.
+    if not headings and any(map(vocabulary.field_called, row_texts(grid, first))):
+        headings = list(filter(None, [heading_at(grid, first, 1)]))
+    if not headings:
+        raise TextProblem("header-absent", first + 1, {"columns": ",".join(names)})
+    if row_texts(grid, headings[0].row) == names:
+        headings[0] = replace(headings[0], depth=1)  # a record below it may look like the columns' numbers
+    return grid, cut_tables(grid, headings, names_other_side)
+
+
+def unmerged_rows(grid: Grid) -> list[int]:
+    """Return the rows that are git's marks of a conflict."""
+    return [row for row, cells in enumerate(grid.rows) if cells[0].text.startswith(_CONFLICT_MARKERS)]
+
+
+def _cell(text: str) -> Cell:
+    return Cell(Kind.TEXT, text) if text.strip() else BLANK
+
+
+def _separator(head: str, vocabulary: Vocabulary) -> tuple[str, int]:
+    """Return the separator by which an early row names most of the schema's columns, and how many."""
+    best = (",", 0)
+    for separator in (one for one in SEPARATORS if one == "," or one in head):
+        for _index, row in early_rows(head, separator):
+            fields = (vocabulary.field_called(cell) for cell in row if len(cell) < _LONGEST_HEADING)
+            best = max(best, (separator, len({f.name for f in fields if f})), key=lambda found: found[1])
+            if 2 * best[1] > len(vocabulary.schema.columns_of(())):
+                return best
+    return best

@@ -1,0 +1,172 @@
+"""Reads a committed CSV file as it was saved: an import with no answers, whose questions are errors."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import written
+from generator._internal.formats.cells.grid import Grid, parse_cell_name
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.quoting import is_long_number
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.formats.cells.text_file import TextProblem
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.village import Village
+from generator._internal.records.committed_findings import file_findings, heading_findings
+from generator._internal.records.committed_grid import committed_tables, unmerged_rows
+from generator._internal.records.saved_table import SavedTable, canonical_table, period_of, respell_periods
+from generator._internal.records.table_reader import TableReader
+from generator._internal.records.titles import title_findings
+from generator._internal.tables.answers import Answers, TableTime
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory
+from generator._internal.tables.columns.named_columns import NamedColumns
+from generator._internal.tables.heading.header_rows import BY_CAPTION
+from generator._internal.tables.heading.split_tables import has_own_heading, row_texts
+from generator._internal.tables.layouts.ledger_order import put_in_order
+from generator._internal.tables.read_table import read_table
+from generator._internal.tables.rows.row_answers import RowAnswers
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import is_ledger, ledger_sides
+from generator._internal.tables.sums.claim import Claim
+from generator._internal.tables.sums.ledger_claims import LedgerClaims, amount_in, by_account, fill_balances
+from generator._internal.tables.table_reading import TableReading
+
+
+def read_committed(
+    text: str, file: str, reader: TableReader, village: Village | None = None, entries: Collection[int] = ()
+) -> SavedTable:
+    """Return the table in ``text``; ``file`` gives the period, and the lines ``entries`` are no totals."""
+    try:
+        grid, tables = committed_tables(text, reader.vocabulary)
+    except TextProblem as problem:
+        return SavedTable(findings=[Finding.of(problem.code, Place(file, problem.line), **problem.facts)])
+    schema, period = reader.schema, period_of(file)
+    time = TableTime(period, None, period.start.year if period else None)
+    answers = Answers(rows=RowAnswers({str(line): Role.ENTRY for line in entries}))
+    reporter, unmerged = FindingFactory(file, "", is_long_number, reader.hides_values), unmerged_rows(grid)
+    readings = [
+        read_table(
+            grid,
+            replace(table, rows=[row for row in table.rows if row not in unmerged]),
+            reader.vocabulary,
+            time,
+            answers,
+            reporter,
+            NamedColumns(),
+            [other for other in tables if other is not table],
+        )
+        for table in tables
+    ]
+    titles = [
+        (row + 1, normalise_label(x)) for t in tables for row in t.title_rows for x in row_texts(grid, row)
+    ]
+    findings = [
+        *title_findings(titles, file, village, period, is_ledger=is_ledger(schema)),
+        *(Finding.of("row-unmerged", Place(file, row + 1)) for row in unmerged),
+    ]
+    if wrong := heading_findings(readings):
+        return SavedTable(findings=[*findings, *wrong])
+    records = _ledger_records(readings) if ledger_sides(schema) else readings[0].records
+    findings += file_findings(readings, records)
+    columns = _columns(readings, records)
+    lines = [record.row + 1 for record in records]
+    spelt = _as_written(text, grid, list(columns))
+    saved = canonical_table(columns, lines, schema, period, spelt)
+    return replace(saved, findings=findings, states_opening=any(r.rows.opening is not None for r in readings))
+
+
+def _ledger_records(readings: Sequence[TableReading]) -> list[Record]:
+    """Return a ledger's records, oldest first, and check what the file states beside them."""
+    first, schema = readings[0], readings[0].schema
+    for reading in readings:
+        is_in_order = has_own_heading(reading.grid, reading.table, schema)
+        put_in_order(reading.rows, reading.plan, schema, reading.reporter, moves_rows=not is_in_order)
+    records = [record for reading in readings for record in reading.records]
+    blocks = [block for reading in readings for block in reading.plan.blocks]
+    if len(blocks) > 1 or blocks[0].sides == BY_CAPTION:
+        # Income and expense that are listed apart each run through the month, and have their own numbers.
+        records.sort(
+            key=lambda record: (not record.is_opening, record.cells.get(schema.name_of("date") or ""))
+        )
+        for record in records if schema.rows.counter else ():
+            record.cells[schema.rows.counter] = ""
+    claims = [claim for reading in readings for claim in reading.rows.claims]
+    if records and claims:
+        opening = next((one.rows.opening for one in readings if one.rows.opening is not None), None)
+        first.rows.findings += _claim_findings(records, claims, opening, first)
+    return records
+
+
+def _claim_findings(
+    records: Sequence[Record], claims: Sequence[Claim], opening: Decimal | None, reading: TableReading
+) -> Iterator[CellFinding]:
+    schema, balance = reading.schema, reading.schema.name_of("balance") or ""
+    if len(by_account(records, schema)) == 1 and not any(record.cells[balance] for record in records):
+        _enter_balance(records, claims, opening, schema)
+    copies = [replace(record, cells=dict(record.cells)) for record in records]
+    unknown = [rows for rows in by_account(copies, schema).values() if not fill_balances(rows, schema, None)]
+    for rows in unknown:
+        fill_balances(rows, schema, Decimal(0))
+    ledger = LedgerClaims(copies, claims, schema, opening, {})
+    for claim in claims:
+        for finding in ledger.check(claim):
+            is_unproved = unknown and claim.role not in (None, Role.TOTAL)
+            yield reading.reporter.finding("row-unread", claim.row, under=balance) if is_unproved else finding
+
+
+def _enter_balance(
+    records: Sequence[Record], claims: Sequence[Claim], opening: Decimal | None, schema: TableSchema
+) -> None:
+    """Write a stated opening or closing into its entry, where the checks hold it against the last period."""
+    income, expense, balance = (schema.name_of(role) or "" for role in ("income", "expense", "balance"))
+    flows = [amount_in(record, income) - amount_in(record, expense) for record in records]
+    # 本月结余 may also be the month's income less its expense, which says nothing of the opening.
+    closings = (
+        c
+        for c in claims
+        if c.role in (Role.CLOSING, Role.BALANCE) and (c.amount != sum(flows) or len(flows) == 1)
+    )
+    if opening is not None:
+        records[0].cells[balance] = _cell(opening + flows[0], schema.field_named(balance))
+    elif closing := next(closings, None):
+        record = next((record for record in records if record.row == closing.after), records[-1])
+        record.cells[balance] = _cell(closing.amount, schema.field_named(balance))
+
+
+def _cell(amount: Decimal, field: Field) -> str:
+    return written(amount, field) or f"{amount:f}"
+
+
+def _columns(readings: Sequence[TableReading], records: Sequence[Record]) -> dict[str, list[str]]:
+    """Return the schema's columns; a cell that could not be read is as the file has it."""
+    schema, grid = readings[0].schema, readings[0].grid
+    mapped = {c.field.name: c.index for one in readings for block in one.plan.blocks for c in block.columns}
+    by_place = {(r.row, r.block): r for r in records}
+    for reading in readings:
+        for finding in reading.rows.findings:
+            if finding.is_unread and (cell := parse_cell_name(finding.cell)):
+                block = next(n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last)
+                if record := by_place.get((cell[0], block)):
+                    record.cells[finding.finding.place.column or ""] = grid.rows[cell[0]][
+                        cell[1]
+                    ].text.strip()
+    columns = {f.name: [record.cells[f.name] for record in records] for f in schema.columns_of(mapped)}
+    if "期间" in mapped:
+        respell_periods(columns, [grid.rows[r.row][mapped["期间"]].text for r in records], schema)
+    return columns
+
+
+def _as_written(text: str, grid: Grid, names: list[str]) -> dict[str, Sequence[str]] | None:
+    """Return the file's own cells, if it has commas, the schema's heading and nothing around its rows."""
+    is_bare = grid.separator == "," and ', "' not in text and set(grid.widths) == {len(names)}
+    if not is_bare or [cell.text for cell in grid.rows[0]] != names:
+        return None
+    _heading, *rows = csv.reader(io.StringIO(text, newline=""))
+    if not all("".join(row).strip() for row in rows):
+        return None
+    return {name: [row[position] for row in rows] for position, name in enumerate(names)}

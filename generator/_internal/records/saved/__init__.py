@@ -1,1 +1,0 @@
-"""Reads a CSV file as a spreadsheet or a person saved it, wherever it has only one reading."""

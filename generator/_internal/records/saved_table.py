@@ -1,0 +1,102 @@
+"""The canonical text of the cells of a CSV file that was saved in another form."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import field
+from itertools import count
+
+from generator._internal.formats.cells.amounts import is_money
+from generator._internal.formats.cells.cell_parser import ParseOptions
+from generator._internal.formats.cells.header_names import digits_asked, serial_text
+from generator._internal.model.finding import Finding
+from generator._internal.model.frozen import frozen
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.period import Period, read_stem
+from generator._internal.records.column_parsers import KEPT
+from generator._internal.records.table_reader import TableReader
+from generator._internal.tables.spellings import spell, spell_period, with_fen
+
+_OPTIONS = ParseOptions()
+
+
+@frozen
+class SavedTable:
+    """The ``columns`` of a file in the schema's order and spelling, and the ``lines`` of its rows.
+
+    ``findings`` are about the file's form; its cells are not validated yet. ``written`` has every row as the
+    file spells it, if the file has the schema's own heading and nothing around its rows.
+    """
+
+    columns: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    lines: Sequence[int] = ()
+    findings: Sequence[Finding] = ()
+    written: Mapping[str, Sequence[str]] | None = None
+    states_opening: bool = False
+
+    @property
+    def is_canonical(self) -> bool:
+        """Return whether reading changed nothing."""
+        return self.columns == self.written
+
+
+def period_of(file: str) -> Period | None:
+    """Return the period that a file's name gives."""
+    try:
+        return read_stem(file.rpartition("/")[2].rpartition(".")[0])[0]
+    except ValueError:
+        return None
+
+
+def canonical_table(
+    columns: dict[str, list[str]],
+    lines: Sequence[int],
+    schema: TableSchema,
+    period: Period | None,
+    written: Mapping[str, Sequence[str]] | None,
+) -> SavedTable:
+    """Return respelt ``columns`` without defaults, with running numbers and, if any changed, with all fen."""
+    for column in schema.columns_of(columns):
+        # A download writes defaults out, and may come back as the next version of its record.
+        cells, default = columns[column.name], column.default
+        is_account = column.name in (schema.rows.accounts or ())
+        if default and default in cells and (not is_account or {default, ""} >= set(cells)):
+            columns[column.name] = ["" if text == default else text for text in cells]
+    if "" in columns.get(counter := schema.rows.counter, ()):
+        columns[counter] = _numbered(columns[counter], schema.field_named(counter), period)
+    if columns != written:
+        columns |= {f.name: with_fen(columns[f.name], f) for f in schema.columns_of(columns) if is_money(f)}
+    return SavedTable(columns, lines, (), written)
+
+
+def respelt_columns(
+    texts: Mapping[str, Sequence[str]], reader: TableReader, period: Period | None
+) -> SavedTable | None:
+    """Return a plain table (see ``plain_columns``) respelt; None if a cell needs more than that."""
+    columns = {}
+    for column in reader.schema.columns_of(texts):
+        known, cells = reader.spellings.setdefault(column.name, {}), texts[column.name]
+        if len(known) > KEPT:
+            known = reader.spellings[column.name] = {}
+        for text in set(cells).difference(known):
+            if not isinstance(spelt := spell(text, column, _OPTIONS), str):
+                return None
+            known[text] = spelt
+        columns[column.name] = list(map(known.__getitem__, cells))
+    respell_periods(columns, texts.get("期间", ()), reader.schema)
+    return canonical_table(columns, range(2, len(cells) + 2), reader.schema, period, texts)
+
+
+def respell_periods(columns: dict[str, list[str]], periods: Sequence[str], schema: TableSchema) -> None:
+    """Respell the register's ``periods``: whether 2026/3/1 was a month depends on the item beside it."""
+    if (monthly := schema.rows.monthly_items) is not None:
+        pairs = zip(columns["项目"], periods, strict=True)
+        columns["期间"] = [spell_period(text.strip(), is_month=item in monthly) for item, text in pairs]
+
+
+def _numbered(cells: list[str], counter: Field, period: Period | None) -> list[str]:
+    """Return running numbers with the empty ones filled in; an unnumbered row above the first gets 0."""
+    taken, year = set(cells), period.start.year if period else 0
+    first = 0 if not cells[0] and digits_asked(counter) and serial_text(counter, 1, year) in taken else 1
+    free = (text for number in count(first) if (text := serial_text(counter, number, year)) not in taken)
+    return [cell or next(free) for cell in cells]

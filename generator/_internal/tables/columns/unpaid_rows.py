@@ -1,0 +1,76 @@
+"""Asks about the entries of a ledger that call themselves void or unpaid."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.cell_findings import answer_address
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.heading.split_tables import has_own_heading
+from generator._internal.tables.layouts.red_figures import says_reversal
+from generator._internal.tables.schema_roles import is_free_text
+
+UNBOOKED = lazy_regex(
+    r"(?:^|(?<=[,;。(:、—-]))(?:[此本该这]一?[笔行条项单]|款项?|钱)?(?:实际|[暂尚还仍先])?"
+    r"(?:(?:[未待]|没有?)(?:支付|付[款钱]?|收[款到]?|到[账帐]|[交缴][款钱纳]?|给钱?|结[账帐算]?|兑?现?付|发放?)"
+    r"|挂[账帐]|欠[付着]|(?<=[尚暂仍还])欠|赊[账帐欠购销]?的?|应[收付](?:未[收付])?|打?[欠白]条"
+    r"|(?:下个?月|年底|以后)再?(?:支付|[付交给收]|结[账帐算]?))(?=$|[,(:;。)、])"
+)
+# A summary that begins so is about money that has not moved.
+_NO_CASH = lazy_regex(
+    "应[收付交缴发]|计划(?!生育|免疫)|[拟待](?![遇制稿])|欠(?![款费])|预计|准备|打算|将要?[付收购买]|[暂尚还]?[未没]有?[付收交到结给发]|[尚暂]欠|赊|挂[账帐]"
+    "|(?:下个?[月季周]|明年|年底)[再要将应拟需]|计提|摊销|提折旧|(?:固定资产)?折旧$"
+)
+CALLED_VOID = lazy_regex(
+    r"(?:^|(?<=[,;。(:、—\[【-]))(?:[此本该这]一?[笔行条项单张])?已?(?:作废|无效|不算)(?=$|[,(:;。)、\]】-])"
+    r"|[此本该这]一?[笔行条]已?作废|(?<![票据证])作废$"
+)
+_FIRST_CLAUSE = lazy_regex("^[^,;。(]*")
+# The remark is about other money than the row's, or the matter has been put right.
+OF_OTHER_MONEY = lazy_regex(
+    "上[月季期年次批]|去年|含|余款|尾款|其余|剩余|已经?(?:[补重]发|[补重]打|领|到[账帐]|发|付|代领)|下[月季]度?起"
+)
+
+
+def ask_about_unpaid(draft: BlockDraft) -> None:
+    """Report each entry whose summary calls it void or unpaid; a reversal may say so.
+
+    In a committed file the remarks count too, and a category says that the money moved.
+    """
+    lead, schema = draft.in_role("lead"), draft.vocabulary.schema
+    if lead is None or not draft.vocabulary.sides:
+        return
+    labels, settled = [lead], {*draft.plan.passed, *draft.answers.answered}
+    if draft.answers.is_record:
+        if has_own_heading(draft.grid, draft.table, schema):
+            return
+        labels += (
+            one for f in schema.fields if is_free_text(f) and not f.role for one in draft.labels_of(f.name)
+        )
+        settled.update(draft.cells.texts(category) if (category := draft.in_role("category")) else ())
+    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
+    for label in labels:
+        for row, text in draft.cells.texts(label).items():
+            # 付上月电费（未付） is about the row's own money.
+            is_about_row = not OF_OTHER_MONEY.search(_FIRST_CLAUSE.sub("", text) if label is lead else text)
+            match = CALLED_VOID.search(text) or (UNBOOKED.search(text) if is_about_row else None)
+            if label is lead and (begun := _NO_CASH.match(text)) and not _has_moved(draft, money, row):
+                match = match or begun
+            if match is None or row in settled:
+                continue
+            figures = [draft.cells.figures(heading).get(row, 0) for heading in money]
+            if any(figures) and not (min(figures) < 0 and says_reversal(text)):
+                cell = answer_address(draft.reporter.sheet, row, label.column)
+                draft.report("sheet-summary-state", row, label.column, state=match[0], cell=cell)
+
+
+def _has_moved(draft: BlockDraft, money: Sequence[HeadingLabel], row: int) -> bool:
+    """Return whether a row's balance differs by its amount from the one next to it, or from an opening."""
+    balances = draft.cells.figures(label) if (label := draft.in_role("balance")) else {}
+    if row not in balances:
+        return False
+    others = [*(balances[at] for at in (row - 1, row + 1) if at in balances), *draft.answers.openings()]
+    steps = {abs(balances[row] - other) for other in others}
+    return any(abs(draft.cells.figures(heading).get(row, 0)) in steps - {0} for heading in money)

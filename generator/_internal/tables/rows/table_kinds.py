@@ -1,0 +1,130 @@
+"""Proposes a kind for each row of a table, by its words and its place."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from generator._internal.formats.cells.grid import Cell
+from generator._internal.formats.cells.header_names import is_unshown_heading
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import SIGNATURE, Role
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.heading.header_rows import TableBlock
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.rows.row_answers import RowAnswers
+from generator._internal.tables.rows.row_kinds import (
+    RowKind,
+    caption_side,
+    closing_word,
+    role_of,
+    says_nothing,
+)
+from generator._internal.tables.rows.row_records import ReadContext
+from generator._internal.tables.schema_roles import is_free_text, is_ledger, is_needed
+
+_LABEL = lazy_regex(r"[^0-9:]{1,20}:")
+_DAY = lazy_regex(r"[12][0-9]{3}[./-][0-9]{1,2}[./-][0-9]{1,2}")
+_MOST_FOOT_ROWS = 20
+
+
+def row_kinds_of(
+    context: ReadContext, table: SheetTable, block: TableBlock, answers: RowAnswers
+) -> dict[int, RowKind]:
+    """Return the kind that words propose for each row of a table, top to bottom."""
+    kinds = {}
+    for row in table.rows:
+        cells = context.grid.rows[row][block.first : block.last + 1]
+        filled = {block.first + index for index, cell in enumerate(cells) if not cell.is_blank}
+        # Blank forms are numbered in advance, down to their last row.
+        is_figure = all(normalise_label(cell.text).isdigit() for cell in cells if not cell.is_blank)
+        if filled and is_figure and filled <= set(block.serials):
+            kinds[row] = RowKind.NUMBERED
+        elif filled and answers.of_row(row, block) is Role.ENTRY:
+            kinds[row] = RowKind.RECORD
+        elif is_ledger(context.schema) and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
+            kinds[row] = RowKind.TOTAL
+        else:
+            kinds[row] = role_of(cells, len(block.columns), context.schema.rows.kept_totals)
+        if (
+            context.is_record
+            and kinds[row] is not RowKind.RECORD
+            and _is_a_record(context, block, row, kinds[row])
+        ):
+            kinds[row] = RowKind.RECORD
+    kinds |= _foot_of(context, block, kinds)
+    counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
+    if not context.is_record and all(
+        kind not in counted or says_nothing(_besides_serials(context, block, row))
+        for row, kind in kinds.items()
+    ):
+        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
+    return kinds
+
+
+def _besides_serials(context: ReadContext, block: TableBlock, row: int) -> list[Cell]:
+    cells = context.grid.rows[row]
+    return [cells[index] for index in range(block.first, block.last + 1) if index not in block.serials]
+
+
+def _is_a_record(context: ReadContext, block: TableBlock, row: int, kind: RowKind) -> bool:
+    """Return whether a row is a record whatever it is called, since it has all that one needs."""
+    if kind is RowKind.TOTAL:
+        return context.schema.rows.has_totals
+    return kind not in (RowKind.BLANK, RowKind.NUMBERED) and is_complete(context, block, row)
+
+
+def is_complete(context: ReadContext, block: TableBlock, row: int) -> bool:
+    """Return whether a row has every cell that a record needs."""
+    cells = context.grid.rows[row]
+    columns = [column for column in block.columns if column.index not in context.added]
+    needed = [column for column in columns if is_needed(column.field, context.schema)] or columns[:1]
+    texts = [(column.field, normalise_label(cells[column.index].text)) for column in needed]
+    if block.split_date is not None:
+        texts.append((block.split_date.field, cells[block.split_date.day].text.strip()))
+    is_filled = all(text and (field.type == "string" or text[0].isdecimal()) for field, text in texts)
+    return is_filled and not all(map(_LABEL.match, _texts(context, block, row)))
+
+
+def _foot_of(context: ReadContext, block: TableBlock, kinds: Mapping[int, RowKind]) -> dict[int, RowKind]:
+    """Return the kinds of the signatures and notes below the last entry that have no usual words."""
+    last: list[int] = []
+    for row in reversed([row for row, kind in kinds.items() if kind is not RowKind.BLANK][-_MOST_FOOT_ROWS:]):
+        if _has_value(context, block, row) or is_complete(context, block, row):
+            break
+        last.insert(0, row)
+    names = [c.index for c in block.columns if c.field.is_required and is_free_text(c.field)]
+    for index, row in enumerate(last):
+        texts = _texts(context, block, row)
+        words = [text for text in texts if not _DAY.fullmatch(text)]
+        # Words alone are an unfinished entry only in the column that names one.
+        is_named = any(not context.grid.rows[row][at].is_blank for at in names) and texts[0][-1:] != "。"
+        is_set_off = kinds.get(row - 1) is RowKind.BLANK
+        is_note = (
+            context.is_record
+            and len(texts) == 1
+            and (is_set_off or not (is_named or texts[0][:1].isdecimal()))
+        )
+        is_signed = is_unshown_heading(texts[0]) or (words and all(map(SIGNATURE.fullmatch, words)))
+        if is_note or is_signed or (context.is_record and _LABEL.match(texts[0])):
+            foot = {RowKind.RECORD: RowKind.FOOTER} | (
+                {RowKind.LONE: RowKind.NOTE} if context.is_record else {}
+            )
+            return {row: foot.get(kinds[row], kinds[row]) for row in last[index:]}
+    return {}
+
+
+def _has_value(context: ReadContext, block: TableBlock, row: int) -> bool:
+    """Return whether a row has a number, a running number or a listed word in its column."""
+    for column in block.columns:
+        text, constraints = context.grid.rows[row][column.index].text.strip(), column.field.constraints
+        if column.field.is_numeric and figure_in(context.grid.rows[row][column.index]) is not None:
+            return True
+        if text in constraints.get("enum", ()) or ("pattern" in constraints and text.isdecimal()):
+            return True
+    return False
+
+
+def _texts(context: ReadContext, block: TableBlock, row: int) -> list[str]:
+    cells = context.grid.rows[row][block.first : block.last + 1]
+    return [normalise_label(cell.text) for cell in cells if not cell.is_blank]

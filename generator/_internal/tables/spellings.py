@@ -1,0 +1,100 @@
+"""Writes the cells of a committed file as records spell them; a cell that is valid stays as it is."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import is_money, is_plain_decimal, number_form
+from generator._internal.formats.cells.cell_parser import (
+    THOUSAND_OR_FRACTION,
+    Answer,
+    CellProblem,
+    ParseOptions,
+    read_cell,
+)
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT, holds_numbers
+from generator._internal.formats.cells.date_parser import UNORDERED_DAY, read_day, read_month
+from generator._internal.formats.cells.grid import text_cell
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+
+_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_MONTH_YEAR = lazy_regex(rf"({'|'.join(_MONTHS)})-([0-9]{{2}})")
+_MONTH = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
+# What a spreadsheet makes of a text that it takes for a day or a month.
+_TURNED = lazy_regex(rf"[12][0-9]{{3}}/[0-9]{{1,2}}/[0-9]{{1,2}}|{_MONTH_YEAR.pattern}")
+_LONGEST_NUMBER = 24
+
+
+def spell(text: str, field: Field, options: ParseOptions, factor: Decimal | None = None) -> Answer:
+    """Return one cell as records spell it. Only a number or a date is a problem: checks judge the rest."""
+    text = text.strip()
+    if not text:
+        return ""
+    if field.is_numeric:
+        return _number(text, field, options, factor)
+    if field.type == "date":
+        answer = read_cell(text_cell(text), field, ParseOptions())
+        return (
+            CellProblem("date-ambiguous")
+            if not isinstance(answer, str) and UNORDERED_DAY.fullmatch(text)
+            else answer
+        )
+    return _word(text, field) if len(text) <= CELL_LIMIT else text
+
+
+def _number(text: str, field: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
+    is_scaled = is_money(field) and (factor or options.factor) != 1
+    is_doubtful = THOUSAND_OR_FRACTION.fullmatch(text) is not None
+    if not is_scaled and number_form(field).fullmatch(text) and not (is_doubtful and options.has_semicolons):
+        return text
+    # 3.200 may be a mistyped 3,200, so its zeros must not be cut.
+    may_be_thousands = is_doubtful and is_plain_decimal(text) and not (is_scaled or options.has_semicolons)
+    if may_be_thousands or len(text) > _LONGEST_NUMBER:
+        return CellProblem("sheet-amount", text)
+    plain = ParseOptions(options.factor, has_semicolons=options.has_semicolons)
+    try:
+        return read_cell(text_cell(text), field, plain, factor)
+    except ArithmeticError:
+        return CellProblem("sheet-amount", text)
+
+
+def _word(text: str, field: Field) -> str:
+    if allowed := field.constraints.get("enum"):
+        label = normalise_label(text)
+        return text if text in allowed else next((w for w in allowed if normalise_label(w) == label), text)
+    pattern = field.constraints.get("pattern")
+    if text in ("是", "否") or (pattern and re.fullmatch(pattern, text)):
+        return text
+    if field.type == "string" and _TURNED.fullmatch(text):
+        is_month = field.role == "for_period" or _MONTH.fullmatch(field.example) is not None
+        return text if holds_numbers(field) and not is_month else spell_period(text, is_month=is_month)
+    if field.type == "string" and not pattern:
+        return text
+    answer = read_cell(text_cell(text), field, ParseOptions())
+    return answer if isinstance(answer, str) else text
+
+
+def spell_period(text: str, *, is_month: bool) -> str:
+    """Return the period that a spreadsheet took for a date: Oct-25 was 2025-10, 2026/3/5 was 2026-03-05."""
+    if month := _MONTH_YEAR.fullmatch(text):
+        return f"20{month[2]}-{_MONTHS.index(month[1]) + 1:02}"
+    if "/" not in text and "年" not in text:
+        return text
+    try:
+        day = read_day(text, None)
+    except ValueError:
+        return read_month(text) or text
+    return f"{day:%Y-%m}" if is_month and day.day == 1 else day.isoformat()
+
+
+def with_fen(cells: Sequence[str], field: Field) -> list[str]:
+    """Return amounts with the closing zeros that a spreadsheet leaves out."""
+    places = max(0, -int(field.step.as_tuple().exponent)) if field.step else 0
+    plain = filter(number_form(field).fullmatch, set(cells)) if places else ()
+    parts = ((text, *text.partition(".")) for text in plain)
+    spelt = {text: f"{whole}.{fraction.ljust(places, '0')}" for text, whole, _point, fraction in parts}
+    return list(map(spelt.get, cells, cells))

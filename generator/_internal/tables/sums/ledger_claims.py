@@ -1,0 +1,216 @@
+"""Holds the balances and totals that a sheet states outside its entries against the finished ledger.
+
+A *claim* is such a figure, and a *series* the key of one account.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from generator._internal.formats.cells.amounts import written
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.model.item import TableSchema
+from generator._internal.tables.answers import Series
+from generator._internal.tables.cell_findings import CellFinding, FindingFactory, answer_address
+from generator._internal.tables.rows.figure_line import GROSS, NET
+from generator._internal.tables.rows.row_records import Record
+from generator._internal.tables.schema_roles import account_columns, ledger_sides, opening_words
+from generator._internal.tables.sums.claim import Claim
+from generator._internal.tables.sums.likely_typo import with_likely_row
+
+_ZERO = Decimal(0)
+_ROLES = ("income", "expense", "balance")
+
+
+def amount_in(record: Record, name: str) -> Decimal:
+    """Return a record's number in the column ``name``, an empty cell counting as zero."""
+    return Decimal(record.cells[name] or 0)
+
+
+def by_account(records: Iterable[Record], schema: TableSchema) -> dict[Series, list[Record]]:
+    """Return the records of each account."""
+    accounts: dict[Series, list[Record]] = {}
+    for record in records:
+        accounts.setdefault(tuple(record.cells[name] for name in account_columns(schema)), []).append(record)
+    return accounts
+
+
+def fill_balances(records: Sequence[Record], schema: TableSchema, before: Decimal | None) -> bool:
+    """Fill in the balances of one account; return False if its opening balance is unknown."""
+    income, expense, balance = (schema.field_named(schema.name_of(role) or "") for role in _ROLES)
+    kind = schema.name_of("category") or ""
+    first = records[0].cells
+    if first.get(kind) in opening_words(schema) and not first[balance.name] and before is not None:
+        first[balance.name] = written(before, balance) or ""
+    net_amounts = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
+    first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
+    if first_stated is not None:
+        before = Decimal(records[first_stated].cells[balance.name]) - sum(
+            net_amounts[: first_stated + 1], _ZERO
+        )
+    if before is None:
+        return False
+    for record, net_amount in zip(records, net_amounts, strict=True):
+        stated = record.cells[balance.name]
+        before = Decimal(stated) if stated else before + net_amount
+        record.cells[balance.name] = stated or written(before, balance) or ""
+    return True
+
+
+class LedgerClaims:
+    """The accounts of a ledger whose every record has a balance; ``last`` are the last period's."""
+
+    def __init__(
+        self,
+        records: Sequence[Record],
+        claims: Sequence[Claim],
+        schema: TableSchema,
+        opening: Decimal | None,
+        last: Mapping[Series, Decimal],
+    ) -> None:
+        sides = ledger_sides(schema)
+        assert sides is not None
+        self._records, self._claims, self._opening = records, claims, opening
+        self._sides, self._balance = sides, schema.name_of("balance") or ""
+        names = account_columns(schema)
+        self._accounts = by_account(records, schema)
+        self._account_names = {
+            str(word) for name in names for word in schema.field_named(name).constraints.get("enum", ())
+        }
+        self._continued = {
+            series for series in self._accounts if last.get(series) == self._opening_balance(series)
+        }
+        self._opened = set(self._continued)
+        self._closed: set[Series] = set()
+        self._summed: set[tuple[Series, str]] = set()
+
+    def _flow(self, record: Record) -> Decimal:
+        return amount_in(record, self._sides[0]) - amount_in(record, self._sides[1])
+
+    def _opening_balance(self, series: Series) -> Decimal:
+        first = self._accounts[series][0]
+        return amount_in(first, self._balance) - self._flow(first)
+
+    def _closing_balance(self, series: Series) -> Decimal:
+        return amount_in(self._accounts[series][-1], self._balance)
+
+    def _sum(self, series: Series, field: str) -> Decimal:
+        signs = {NET: (1, -1), GROSS: (1, 1)}.get(field) or tuple(int(field == side) for side in self._sides)
+        return sum(
+            (
+                sign * amount_in(r, side)
+                for sign, side in zip(signs, self._sides, strict=True)
+                for r in self._accounts[series]
+            ),
+            _ZERO,
+        )
+
+    def _scopes(self, claim: Claim) -> list[list[Series]]:
+        """Return the sets of accounts that a claim may be about, the likeliest first."""
+        named = {word for word in self._account_names if word in claim.label}
+        fitting = [series for series in self._accounts if named <= set(series)]
+        if len(named) > 1 and not fitting:
+            fitting = list(self._accounts)  # 现金及银行存款
+        candidates = [
+            series
+            for series in fitting
+            if any((r.file, r.sheet) == (claim.file, claim.sheet) for r in self._accounts[series])
+        ]
+        return [scope for scope in (candidates, fitting, *([series] for series in candidates)) if scope]
+
+    def check(self, claim: Claim) -> Iterator[CellFinding]:
+        """Record what a correct claim confirms, or yield a finding for an incorrect one."""
+        scopes = self._scopes(claim)
+        if (
+            not scopes
+            or any(self._matches(claim, scope) for scope in scopes)
+            or self._matches_running_balance(claim)
+        ):
+            return
+        reporter = FindingFactory(claim.file, claim.sheet, bool)
+        if claim.is_aside and not self._is_near(claim, scopes[0]):
+            return
+        if claim.role is None:
+            location = answer_address(claim.sheet, claim.row, claim.column)
+            yield reporter.finding("sheet-figure-unplaced", claim.row, claim.column, cell=location)
+            return
+        scope = scopes[0]
+        opening = sum(map(self._opening_balance, scope), _ZERO)
+        message_args: dict[str, Any] = {"word": claim.word, "stated": f"{claim.amount:f}"}
+        if claim.role is Role.OPENING:
+            yield reporter.finding(
+                "sheet-opening-differs", claim.row, claim.column, counted=opening, **message_args
+            )
+            return
+        records = [record for series in scope for record in self._accounts[series]]
+        if claim.after is not None:
+            records = [record for record in records if record.row <= claim.after] or records
+        if claim.field in self._sides:
+            amounts = [(record.row, amount_in(record, claim.field)) for record in records]
+            code, opening = "sheet-total", _ZERO
+        else:
+            amounts = [(record.row, self._flow(record)) for record in records]
+            code, opening = "sheet-total-balance", opening if claim.role is not Role.TOTAL else _ZERO
+        counted = opening + sum((amount for _row, amount in amounts), _ZERO)
+        column = claim.field if claim.field in self._sides else self._balance
+        finding = reporter.finding(
+            code, claim.row, claim.column, under=column, column=column, counted=counted, **message_args
+        )
+        yield with_likely_row(finding, claim.amount - counted, amounts)
+
+    def _is_near(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        """Return whether a figure that is no entry's is within a tenth of the closing or of a sum."""
+        if any(abs(self._flow(record)) == claim.amount for record in self._records):
+            return False
+        sums = [sum((self._sum(series, field) for series in scope), _ZERO) for field in (*self._sides, NET)]
+        sums.append(sum(map(self._closing_balance, scope), _ZERO))
+        return any(0 < 10 * abs(abs(total) - claim.amount) < abs(total) for total in sums)
+
+    def _matches(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        role = claim.role
+        if role in (Role.CLOSING, Role.BALANCE, None) and claim.amount == sum(
+            map(self._closing_balance, scope), _ZERO
+        ):
+            self._closed.update(scope if role else ())
+            return True
+        if role in (Role.OPENING, Role.BALANCE, None) and claim.amount == sum(
+            map(self._opening_balance, scope), _ZERO
+        ):
+            self._opened.update(scope)
+            return True
+        fields = (claim.field,) if claim.field else (*self._sides, NET) if role is None else ()
+        # Where a sheet brings nothing forward, its 本月结余 may be the month's income less its expense.
+        if role in (Role.CLOSING, Role.BALANCE) and self._may_be_net(claim, scope):
+            fields = (NET,)
+        for field in fields:
+            if claim.amount == sum((self._sum(series, field) for series in scope), _ZERO):
+                proved = self._sides if field == NET else (field,)
+                self._summed.update((series, side) for series in scope for side in proved if role)
+                return True
+        return False
+
+    def _may_be_net(self, claim: Claim, scope: Sequence[Series]) -> bool:
+        records = [record for series in scope for record in self._accounts[series]]
+        closing = sum(map(self._closing_balance, scope), _ZERO)
+        is_closed = records[-1].has_balance and not records[-1].is_opening
+        is_closed |= any(other.amount == closing for other in self._claims if other is not claim)
+        return is_closed or (self._opening is None and not any(r.has_balance for r in records))
+
+    def _matches_running_balance(self, claim: Claim) -> bool:
+        """Return whether a claim states the balance where it stands, or adds up the column of balances."""
+        if claim.role is not Role.CLOSING:
+            return False
+        sheet_records = [r for r in self._records if (r.file, r.sheet) == (claim.file, claim.sheet)]
+        adjacent_rows = (
+            {claim.after, min((r.row for r in sheet_records if r.row > claim.row), default=None)}
+            if claim.after is not None
+            else ()
+        )
+        if any(r.row in adjacent_rows and amount_in(r, self._balance) == claim.amount for r in sheet_records):
+            return True
+        if claim.after is None and sheet_records and claim.row < min(r.row for r in sheet_records):
+            return claim.amount == amount_in(sheet_records[0], self._balance) - self._flow(sheet_records[0])
+        stated = [amount_in(r, self._balance) for r in sheet_records if r.has_balance]
+        return len(stated) > 1 and claim.amount == sum(stated)

@@ -1,0 +1,100 @@
+"""Finds the rows of a ledger that repeat a figure above them, whatever they are called.
+
+Such a row is never silently an entry: it may be a total or a balance, and would count twice.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from decimal import Decimal
+
+from generator._internal.formats.cells.row_words import Role
+from generator._internal.tables.answers import Series
+from generator._internal.tables.rows.figure_line import FigureLine, Likeness
+from generator._internal.tables.sums.balance_chain import BalanceChain
+from generator._internal.tables.sums.line_search import LineSearch
+
+_ZERO = Decimal(0)
+
+
+@dataclass(slots=True)
+class _Sums:
+    """The entries since some row: each side's sum, the last entry of each amount, and their labels."""
+
+    sides: dict[str, Decimal] = field(default_factory=dict)
+    net: Decimal = _ZERO
+    by_amount: dict[Decimal, FigureLine] = field(default_factory=dict)
+    labels: set[str] = field(default_factory=set)
+
+    def add(self, line: FigureLine) -> None:
+        for name, amount in line.amounts.items():
+            self.sides[name] = self.sides.get(name, _ZERO) + amount
+        self.net += line.flow
+        self.by_amount[abs(line.flow)] = line
+        self.labels.add(line.label)
+
+    def are_in(self, line: FigureLine, *, may_be_net: bool) -> bool:
+        """Return whether a line states the sums of its sides, or what is left of them."""
+        is_sum = all(self.sides.get(name) == amount for name, amount in line.amounts.items() if amount)
+        return is_sum or (may_be_net and len(self.sides) > 1 and abs(line.flow) == abs(self.net))
+
+
+def has_own_balance(line: FigureLine, chain: BalanceChain) -> bool:
+    """Return whether a line has a balance of its own, which the checks hold its amount against."""
+    return bool(line.flow) and line.balance not in (None, line.figure) and line not in chain.still
+
+
+def repeated_figures(search: LineSearch) -> Iterator[tuple[FigureLine, Role]]:
+    """Yield each entry that fills both sides, or equals the running balance or the sums above it."""
+    entries = [line for line in search.lines if line not in search.roles and line.figure]
+    ends = set({line.block: line for line in entries}.values())
+    counts = Counter(abs(line.flow) for line in entries)
+    whole, section, accounts = _Sums(), _Sums(), defaultdict[Series, _Sums](_Sums)
+    openings: dict[Series, Decimal] = {}
+    for line in search.lines:
+        if (role := search.roles.get(line)) is not None:
+            section = section if role is Role.PART else _Sums()
+            if role is Role.OPENING and line.sole_figure is not None:
+                openings[line.series] = line.sole_figure
+            continue
+        runs = (whole, section, accounts[line.series])
+        if line.figure and not (line.worded or line.is_settled):
+            balances = [opening + runs[-1].net for opening in search.known_openings if not openings]
+            if line.series in openings:
+                balances = [openings[line.series] + runs[-1].net, sum(openings.values()) + whole.net]
+            is_moved = line in search.chain.moving or has_own_balance(line, search.chain)
+            if not (is_moved or search.has_both_sides(line)) and abs(line.flow) in map(abs, balances):
+                yield line, Role.BALANCE
+            elif _may_be_total(line, search, runs, counts, is_moved=is_moved, is_last=line in ends):
+                yield line, Role.TOTAL
+        for sums in runs:
+            sums.add(line)
+
+
+def _may_be_total(
+    line: FigureLine,
+    search: LineSearch,
+    runs: Sequence[_Sums],
+    counts: Mapping[Decimal, int],
+    *,
+    is_moved: bool,
+    is_last: bool,
+) -> bool:
+    has_both, closes = search.has_both_sides(line), is_last and line.day in ("", search.facts.last_day)
+    runs = [sums for sums in runs if sums.are_in(line, may_be_net=closes or (is_last and not line.likeness))]
+    if is_moved:
+        # A formula that was dragged down makes a total move the balance too.
+        return bool(runs) and (has_both or line.hint is Role.TOTAL)
+    if has_both or not runs:
+        return has_both and (bool(runs) or line.likeness < Likeness.CELLS)
+    twin = runs[0].by_amount.get(abs(line.flow))
+    if twin is None or line.hint:
+        return True
+    # The same rent or wage comes twice too often to ask each time: two more signs must speak for a total.
+    if not (runs[0].are_in(line, may_be_net=False) or search.has_one_column):
+        return False
+    is_placed = is_last or line.day == twin.day
+    signs = (closes, not line.likeness, is_placed and counts[abs(line.flow)] == 2)
+    return line.label not in runs[0].labels and sum(signs) > 1

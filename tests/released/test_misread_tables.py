@@ -1,0 +1,64 @@
+"""What ca2d3983 misread is corrected on record, and what it did not ask about stays online."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.git.released_counties import unpack_county
+from tests.support.once import made_once
+
+DOUBTFUL = "content/dong/yongwan/finance/2026-10.csv"
+
+
+@pytest.fixture
+def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    def make(work: Path) -> None:
+        root = unpack_county("ca2d3983-doubtful", work).root
+        cunwu("build", "--workers", "1", cwd=root)
+        assert cunwu("publish", "../www", cwd=root).returncode == 0
+
+    return made_once(tmp_path_factory, "misread", make) / "www/current"
+
+
+def page(published: Path, village: str) -> str:
+    return (published / village / "finance/2026-10/index.html").read_text("utf-8")
+
+
+def test_upgrade_names_the_misread_tables_with_the_logged_totals_and_the_doubtful_row(tmp_path: Path):
+    said = cunwu("upgrade", unpack_county("ca2d3983-doubtful", tmp_path).root).stdout
+
+    assert "kucun/finance/2026-10.csv 收入 64,800.00 → 8,000.00\n" in said
+    assert "yuejie/finance/2026-10.csv 收入 16,000.00 → 8,000.00，支出 6,400.00 → 3,200.00\n" in said
+    assert f"{DOUBTFUL} 第 5 行 提醒" in said
+    assert "zujin" not in said
+
+
+def test_a_misread_table_is_corrected_on_its_page(published: Path):
+    text = page(published, "kucun")
+
+    assert "收入合计：64,800.00 元 → 8,000.00 元" in text
+    assert "文件没有改" in text
+    assert "113,600" not in text and "各行的先后变了" not in text
+
+
+def test_a_table_with_a_new_question_stays_and_its_page_names_the_row(published: Path):
+    text = page(published, "yongwan")
+
+    assert "52,000.00" in text and "看不出这一行是一笔记录" in text
+    assert "公开以后改过" not in text
+
+
+def test_the_question_is_a_reminder_until_the_file_is_changed(tmp_path: Path):
+    root = unpack_county("ca2d3983-doubtful", tmp_path).root
+    shown = cunwu("check", cwd=root)
+    (root / DOUBTFUL).write_bytes(
+        (root / DOUBTFUL).read_bytes().replace("买水泥".encode(), "买砂石".encode())
+    )
+
+    changed = cunwu("check", cwd=root)
+
+    assert (shown.returncode, "[shown-doubt]" in shown.stdout) == (0, True)
+    assert (changed.returncode, "[row-doubt]" in changed.stdout) == (1, True)

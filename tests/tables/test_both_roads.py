@@ -1,0 +1,75 @@
+"""A committed sheet is read as well as an imported one: as the truth, or with a question."""
+
+from __future__ import annotations
+
+from random import Random
+
+import pytest
+
+from tests.support.importer.habits import UNHEARD, USUAL
+from tests.support.importer.outcomes import put
+from tests.support.readers.committing import as_csv, committed, errors_of, flows_of
+from tests.support.readers.roads import KINDS, RIGHT, STOPPED, WRONG, imported, record_of, sheets, verdict
+from tests.support.readers.saving import WAYS, saved
+from tests.support.soak import with_soak
+
+WORDS = pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
+
+
+def codes(record) -> set[str]:
+    return {code for _line, code in errors_of(record)}
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@WORDS
+@pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
+def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
+    assert [
+        seed for seed, one in sheets(kind, words, 8, count) if verdict(one, record_of(one)) == WRONG
+    ] == []
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@WORDS
+@pytest.mark.parametrize("count", with_soak((20, 400), 400))
+def test_a_clerk_s_own_wrong_total_or_closing_stops_a_committed_sheet(kind: str, words, count: int):
+    mistaken = [(seed, one) for seed, one in sheets(kind, words, 6, count, "mistake") if one.is_mistaken]
+
+    assert len(mistaken) > count / 5
+    assert [seed for seed, one in mistaken if verdict(one, record_of(one)) != STOPPED] == []
+
+
+@pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
+def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(count: int):
+    taken = [one for _seed, one in sheets("ledger", USUAL, 3, count) if imported(one, is_csv=True) == RIGHT]
+    # Only an import can keep a column such as 经手人 out of the public repository.
+    records = [(one, record) for one in taken if "header-unknown" not in codes(record := record_of(one))]
+
+    assert len(records) > 0.8 * count
+    assert sum(verdict(one, record) == RIGHT for one, record in records) >= 0.95 * len(records)
+
+
+@pytest.mark.soak
+def test_one_honest_ledger_in_a_hundred_at_most_is_asked_whether_a_row_is_an_entry():
+    asked = [seed for seed, one in sheets("ledger", USUAL, 3, 3000) if "row-doubt" in codes(record_of(one))]
+
+    assert len(asked) <= 30
+
+
+@pytest.mark.parametrize("count", with_soak((25, 500), 500))
+def test_what_import_writes_is_taken_when_committed_however_it_is_saved_again(count: int):
+    tried = 0
+    for seed, sheet in sheets("ledger", USUAL, 3, count):
+        report, chance = put(("表.csv", as_csv(sheet.rows).encode())), Random(seed)
+        if report.has_errors:
+            continue
+        (table,) = report.placed
+        record = committed(table.target.content)
+        again = saved(
+            table.target.content, record.item.schema, "石桥村2026年10月收支", chance.sample(WAYS, 5), chance
+        )
+        tried += 1
+
+        assert (errors_of(record), verdict(sheet, record)) == ([], RIGHT), seed
+        assert flows_of(committed(again)) == flows_of(record), seed
+    assert tried > 0.8 * count

@@ -1,0 +1,131 @@
+"""A row that repeats the balance or the sums above it is never silently an entry, whatever it is called."""
+
+from __future__ import annotations
+
+import re
+from decimal import Decimal
+
+import pytest
+
+from tests.support.importer.habits import SEPTEMBER
+from tests.support.readers.committing import committed, errors_of, flows_of
+
+HEAD = "日期,摘要,收入,支出\n"
+ENTRIES = "2026-10-08,收鱼塘承包费,8000,\n2026-10-12,收门面租金,500,\n2026-10-20,修水渠,,3200\n"
+FLOWS = [8000, 500, -3200]
+CLOSING = SEPTEMBER + sum(FLOWS)
+LABELS = ["库存现金", "月结", "过次页", "扎账", "甲", "修路"]
+
+
+def with_column(name: str, *cells: object, last: str) -> str:
+    rows = zip([*ENTRIES.splitlines(), last], cells, strict=True)
+    return f"{HEAD.strip()},{name}\n" + "".join(f"{row},{cell}\n" for row, cell in rows)
+
+
+@pytest.mark.parametrize("label", LABELS)
+@pytest.mark.parametrize("cells", [f"{CLOSING},", f",{CLOSING}", "8500,3200", "8500,", "70,90"])
+@pytest.mark.parametrize("opening", ["", f"2026-10-01,上月结转,{SEPTEMBER},\n"], ids=["carried", "written"])
+def test_such_a_row_is_left_out_or_stops_the_table_at_its_line(label: str, cells: str, opening: str):
+    text = f"{HEAD}{opening}{ENTRIES}2026-10-31,{label},{cells}\n"
+
+    record = committed(text)
+
+    if record.is_held_back:
+        assert {line for line, _code in errors_of(record)} == {text.count("\n")}
+    else:
+        assert flows_of(record) == FLOWS
+
+
+@pytest.mark.parametrize("label", ["月结", "过次页", "本月合计"])
+def test_a_total_that_a_dragged_formula_added_to_the_balance_is_no_entry(label: str):
+    balances = (SEPTEMBER + 8000, SEPTEMBER + 8500, CLOSING, CLOSING + sum(FLOWS))
+
+    record = committed(with_column("余额", *balances, last=f"2026-10-31,{label},8500,3200"))
+
+    assert {line for line, _code in errors_of(record)} == {5} or flows_of(record) == FLOWS
+
+
+def test_a_payment_that_empties_the_account_is_asked_about():
+    assert errors_of(committed(f"{HEAD}{ENTRIES}2026-10-31,村道工程款,,{CLOSING}\n")) == [(5, "row-doubt")]
+
+
+@pytest.mark.parametrize(
+    ("name", "cells"),
+    [("类别", ("", "", "", "其他支出")), ("余额", ("", "", "", 0))],
+    ids=["category", "balance"],
+)
+def test_its_category_or_its_balance_makes_it_an_entry(name: str, cells: tuple[object, ...]):
+    record = committed(with_column(name, *cells, last=f"2026-10-31,村道工程款,,{CLOSING}"))
+
+    assert (errors_of(record), flows_of(record)) == ([], [*FLOWS, -CLOSING])
+
+
+@pytest.mark.parametrize(("cells", "flows"), [(f",{CLOSING}", [-CLOSING]), ("70,90", [70, -90])])
+def test_the_lines_that_the_question_shows_answer_it(cells: str, flows: list[Decimal]):
+    (question,) = committed(f"{HEAD}{ENTRIES}2026-10-31,村里的款,{cells}\n").findings
+    heading, *lines = re.findall(r"[^ ，]+(?:,[^ ，]*){4}", question.hint)
+    rows = (line.replace("……", "村里的款") for line in lines)
+
+    record = committed("\n".join([heading, *(f"{row}," for row in ENTRIES.splitlines()), *rows, ""]))
+
+    assert (errors_of(record), flows_of(record)) == ([], [*FLOWS, *flows])
+
+
+def test_a_second_rent_that_equals_the_first_is_not_asked_about():
+    record = committed(f"{HEAD}2026-10-08,收东头门面租金,6000,\n2026-10-15,收西头门面租金,6000,\n")
+
+    assert (errors_of(record), flows_of(record)) == ([], [6000, 6000])
+
+
+def test_a_doubtful_row_a_bad_cell_and_an_unknown_column_are_told_in_one_round():
+    text = with_column("天气", "晴", "晴", "雨", "雨", last="2026-10-31,村里的款,70,90")
+
+    record = committed(text.replace("2026-10-12", "2026-10-32"))
+
+    assert sorted(errors_of(record)) == [(1, "header-unknown"), (3, "cell-type"), (5, "row-doubt")]
+
+
+@pytest.mark.parametrize(
+    ("opening", "closing"),
+    [("上月底账面,1800", ""), (f"老底子,{SEPTEMBER - 63}", ""), ("老底子,1800", ",现有资金,1700,\n")],
+    ids=["by its words", "by its size", "by the closing"],
+)
+def test_an_outdated_opening_is_no_income(opening: str, closing: str):
+    record = committed(f"{HEAD}2026-10-01,{opening},\n2026-10-05,电费,,100\n{closing}")
+
+    assert [line for line, _code in errors_of(record)] == [2]
+
+
+def test_a_receipt_of_about_last_month_s_balance_is_income():
+    record = committed(f"{HEAD}2026-10-01,收征地款,120000,\n")
+
+    assert (errors_of(record), flows_of(record)) == ([], [120000])
+
+
+def test_a_column_too_many_does_not_hide_a_wrong_balance():
+    text = with_column("余额", SEPTEMBER + 8000, SEPTEMBER + 8500, CLOSING, 99, last="2026-10-21,付电费,,40")
+
+    record = committed("".join(f"{line},{'甲' if n else '经手人'}\n" for n, line in enumerate(text.split())))
+
+    assert sorted(errors_of(record)) == [(1, "header-unknown"), (5, "running-balance")]
+
+
+def test_naming_a_doubtful_row_as_the_question_says_shows_a_forgotten_payment():
+    text = f"{HEAD}2026-10-01,上月结转,{SEPTEMBER},\n{ENTRIES},月底实有,{CLOSING - 3000},\n"
+    (question,) = committed(text).findings
+
+    (wrong,) = committed(text.replace("月底实有", "本月结余")).findings
+
+    assert "「本月结余」" in question.hint and "删去" not in question.hint
+    assert (wrong.code, wrong.facts["gap"]) == ("total-wrong", "3,000.00")
+
+
+@pytest.mark.parametrize(("category", "errors"), [("", [(4, "transfer-doubt")]), ("内部转账", [])])
+def test_cash_that_is_drawn_from_the_bank_needs_its_category(category: str, errors: list[tuple[int, str]]):
+    record = committed(
+        "日期,摘要,主体,账户,收入,支出,余额,类别\n2026-10-01,上月结转,村集体,现金,,,10,\n"
+        f"2026-10-03,取款,村集体,银行,,300,{SEPTEMBER - 300},{category}\n"
+        f"2026-10-03,取款,村集体,现金,300,,310,{category}\n"
+    )
+
+    assert errors_of(record) == errors
