@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import Any
 
 from generator._internal.checks.arithmetic.continuity import Nil, reaches
+from generator._internal.checks.arithmetic.copied_entries import copied_entries
 from generator._internal.checks.arithmetic.derived_amounts import (
     Amounts,
     Key,
@@ -130,6 +131,7 @@ def _complete_item(
 ) -> Iterator[tuple[Resource, Amounts, bool]]:
     """Yield each completed table, its derived amounts, and whether other tables may build on it."""
     closings_by_slug: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
+    last: dict[str, Resource] = {}
     last_period_with_gaps = {
         resource.slug: resource.period for resource in resources if _has_empty_derived_cells(resource)
     }
@@ -144,7 +146,8 @@ def _complete_item(
         derived = {field.name for field in _derived_fields(resource.item)}
         amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
-        repeated = tuple(repeated_balances(resource, amounts))
+        repeated = (*repeated_balances(resource, amounts), *copied_entries(resource, last.get(resource.slug)))
+        last[resource.slug] = resource
         doubts = (*repeated, *unnamed_transfers(resource))
         if doubts and resource in shown:
             repeated, doubts = (), tuple(map(as_reminder, doubts))

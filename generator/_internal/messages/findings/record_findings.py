@@ -255,6 +255,11 @@ RECORDS: dict[str, Wording] = {
         ),
         example="finance/2026-02.csv 第 5 行 | line=4 | category=内部转账",
     ),
+    "row-copied": Wording(
+        N_("这一笔和{period}的第 {line} 行日期、摘要、金额都相同，会算两遍"),
+        N_("是从上一期的表里留下的，请删去这一行；是本期另外一笔的，请改正日期"),
+        example="finance/2026-02.csv 第 2 行 | period=2026年1月 | line=3",
+    ),
     "book-unnamed": Wording(
         N_("上一期有几本账（{books}），看不出这张表记的是哪一本"),
         N_("请加上「{columns}」，每行写明是哪一本"),
