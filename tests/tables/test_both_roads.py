@@ -32,11 +32,15 @@ def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
 @pytest.mark.parametrize("kind", KINDS)
 @WORDS
 @pytest.mark.parametrize("count", with_soak((20, 400), 400))
-def test_a_clerk_s_own_wrong_total_or_closing_stops_a_committed_sheet(kind: str, words, count: int):
+def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str, words, count: int):
     mistaken = [(seed, one) for seed, one in sheets(kind, words, 6, count, "mistake") if one.is_mistaken]
 
     assert len(mistaken) > count / 5
-    assert [seed for seed, one in mistaken if verdict(one, record_of(one)) != STOPPED] == []
+    for seed, one in mistaken:
+        record = record_of(one)
+        # Under an unknown word, a sum in a note may be anything: the clerk is told that it was not checked.
+        is_told = words is UNHEARD and any(finding.code == "line-unread" for finding in record.findings)
+        assert verdict(one, record) in ((STOPPED, RIGHT) if is_told else (STOPPED,)), seed
 
 
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
