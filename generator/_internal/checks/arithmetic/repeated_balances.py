@@ -52,15 +52,17 @@ def repeated_balances(resource: Resource, amounts: Amounts) -> Iterator[Finding]
     """Yield an error for each such row that has no balance of its own, and no finding yet."""
     table, asked = resource.table, {finding.place.line for finding in resource.findings}
     income, balance = (table.schema.name_of(role) or "" for role in ("income", "balance"))
-    for row in rows_like_balances(resource, amounts):
-        keys, place = table.keys(series_columns(resource.item)), Place(resource.path, table.lines[row])
-        own = (index for index in range(len(table)) if keys[index] == keys[row])
+    if not (rows := list(rows_like_balances(resource, amounts))):
+        return
+    keys = table.keys(series_columns(resource.item))
+    first = {keys[row]: row for row in reversed(range(len(table)))}
+    last_stated = {keys[row]: row for row, cell in enumerate(table.column(balance)) if cell is not None}
+    for row in rows:
+        place = Place(resource.path, table.lines[row])
         # A balance here or further down is held against the row by the check of balances.
-        if place.line in asked or any(
-            index >= row and table.column(balance)[index] is not None for index in own
-        ):
+        if place.line in asked or last_stated.get(keys[row], -1) >= row:
             continue
-        if keys.index(keys[row]) == row and table.column(income)[row]:
+        if first[keys[row]] == row and table.column(income)[row]:
             yield Finding.of("opening-as-income", replace(place, column=income))
         else:
             cells = {name: texts[row] for name, texts in table.texts.items()}
