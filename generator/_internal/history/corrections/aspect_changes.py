@@ -54,11 +54,12 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
         if UNSEALED in after and not is_comparable:
             yield UNSEALED
         is_changed = is_comparable and before.get("cells") != after.get("cells")
+        # A row more or fewer changes the digest of the order too.
+        has_same_totals = before.get("money") == after.get("money")
         if is_changed and (has_new_rules or UNSEALED in after):
             yield "cells"
-        elif "order" in before and before["order"] != after.get("order", before["order"]):
-            # A row more or fewer changes that digest too.
-            yield from ("order",) if before.get("money") == after.get("money") else ()
+        elif has_same_totals and "order" in before and "order" in after and before["order"] != after["order"]:
+            yield "order"
     if before and after:
         if is_register_changed(before, after):
             yield "register"

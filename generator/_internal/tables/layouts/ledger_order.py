@@ -105,7 +105,7 @@ def _date_openings(records: list[Record], day: str, schema: TableSchema) -> None
         following = record.cells[day] or following
 
 
-def _fill_days(reading: TableRows, day: str, reporter: FindingFactory, *, moves_rows: bool = True) -> None:
+def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
     """Copy each date down to the following rows of its block that have none."""
     error_lines = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
     last: dict[int, str] = {}

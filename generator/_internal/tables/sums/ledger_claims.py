@@ -44,7 +44,7 @@ def fill_balances(records: Sequence[Record], schema: TableSchema, before: Decima
     first = records[0].cells
     if first.get(kind) in opening_words(schema) and not first[balance.name] and before is not None:
         first[balance.name] = written(before, balance) or ""
-    net_amounts = [Decimal(r.cells[income.name] or 0) - Decimal(r.cells[expense.name] or 0) for r in records]
+    net_amounts = [amount_in(r, income.name) - amount_in(r, expense.name) for r in records]
     first_stated = next((index for index, record in enumerate(records) if record.cells[balance.name]), None)
     if first_stated is not None:
         before = Decimal(records[first_stated].cells[balance.name]) - sum(
