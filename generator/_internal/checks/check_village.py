@@ -51,7 +51,7 @@ class CheckedVillage:
     @property
     def findings(self) -> tuple[Finding, ...]:
         """Return every finding about the village, in order of place."""
-        of_resources = [finding for resource in self.package.resources for finding in resource.findings]
+        of_resources = [finding for one in self.package.resources for finding in one.waiting or one.findings]
         return tuple(
             sorted((*self.package.findings, *of_resources), key=lambda finding: finding.place.sort_key)
         )

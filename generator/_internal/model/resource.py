@@ -20,6 +20,8 @@ from generator._internal.model.village import Village
 
 # The fact that marks a finding as one of ``Resource.waived``.
 WAIVED = "is_waived"
+# The errors that another file can cause. They hold back no table that ``was_shown``.
+BETWEEN_FILES = frozenset(("continuity", "cross-total", "opening-missing", "book-unnamed"))
 
 # Written in publications.csv as the preparer or reviewer of an old table that names nobody.
 UNSTATED = "原表未注明"
@@ -69,6 +71,10 @@ class Resource:
     # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
     # them in that place, so that waiving a warning corrects no record.
     waived: tuple[tuple[int, Finding], ...] = ()
+    # Set only where an error makes it matter: the site has shown this table.
+    was_shown: bool = False
+    # The findings of a newer file that an error stops. All other fields are then of the version last shown.
+    waiting: tuple[Finding, ...] = ()
 
     def table_of(self, part: str) -> Table:
         """Return a part, empty if the record leaves it out; for "" the table or head itself."""
@@ -85,7 +91,13 @@ class Resource:
     def is_held_back(self) -> bool:
         """Return whether an error keeps this resource off the pages."""
         # Fast path: this runs a dozen times per resource, and few resources have findings.
-        return bool(self.findings) and any(finding.is_error for finding in self.findings)
+        return bool(self.findings) and bool(self.errors)
+
+    @property
+    def errors(self) -> list[Finding]:
+        """Return the findings that hold this resource back."""
+        excused = BETWEEN_FILES if self.was_shown else ()
+        return [finding for finding in self.findings if finding.is_error and finding.code not in excused]
 
     @property
     def scheme(self) -> str:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from itertools import groupby
 from typing import ClassVar
 
@@ -92,12 +93,14 @@ class _Closing:
 
     ``is_missed`` means that an entry of an itemised table was reported as missing, which is done once.
     An account of a ledger is reported in every period that lacks it: each one's balance leaves it out.
+    ``behind`` is what the balance lacks of the one that the earlier periods give.
     """
 
     table: Resource
     flow: Flow
     until: Period
     is_missed: bool = False
+    behind: Decimal = ZERO
 
 
 _Closings = dict[Account, _Closing]
@@ -108,42 +111,54 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
 
     ``resources`` are one item's, oldest first; the files of one period count as one. A period in ``nil``
     carries the balance. After a missing or held-back period the balances are unknown and are not compared. A
-    table with a wrong opening is held back itself, so that its error is reported once.
+    wrong opening is one error, and the periods that continue from it get a warning each.
     """
     closings: _Closings = {}
     before: Period | None = None
     is_period_valid = True
+    stopped: set[str] = set()
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
         balances_known = is_period_valid and (before is None or reaches(before, period, nil))
         if not balances_known and _check_of(tables[0]).opening:
             # An entry of an itemised table may have been used up in the unreadable period.
             closings.clear()
-        valid_tables = []
+        readable: list[Resource] = []
+        behind: dict[Account, Decimal] = {}
         for table in tables:
             # An expired list has no rows left to compare.
             if table.is_held_back or table.is_forgotten:
                 continue
-            changed = list(_wrong_openings(table, closings, nil))
-            yield from changed
-            if not changed:
-                valid_tables.append(table)
+            readable.append(table)
+            for flow, last_closing, difference in _wrong_openings(table, closings, nil):
+                behind[table.slug, flow.series] = difference
+                # A period that nobody is shown proves no later one wrong.
+                follows = flow.opening == last_closing.flow.closing or last_closing.table.path in stopped
+                if not (follows or table.was_shown):
+                    stopped.add(table.path)
+                facts = {"carried": money(flow.opening + difference), "difference": money(abs(difference))}
+                code = "opening-behind" if follows else "continuity"
+                yield _opening_finding(code, table, flow, last_closing, **facts)
+        valid_tables = [table for table in readable if table.path not in stopped]
         is_period_valid = len(valid_tables) == len(tables)
         yield from _new_accounts(valid_tables, closings, balances_known=balances_known, before=before)
-        _record_closings(valid_tables, closings)
+        _record_closings(readable, closings, behind)
         if is_period_valid:
             yield from _missing_accounts(tables, closings, nil)
         before = period
 
 
-def _wrong_openings(table: Resource, closings: _Closings, nil: Nil) -> Iterator[Finding]:
-    """Yield an error for each account of ``table`` that opens with another balance than it closed with."""
+def _wrong_openings(
+    table: Resource, closings: _Closings, nil: Nil
+) -> Iterator[tuple[Flow, _Closing, Decimal]]:
+    """Yield each account that opens with another balance than the earlier periods give, and what it lacks."""
     for flow in carried_flows(table):
-        last_closing = closings.get((table.slug, flow.series))
-        if last_closing is None or last_closing.flow.closing == flow.opening:
+        last = closings.get((table.slug, flow.series))
+        if last is None:
             continue
-        if reaches(last_closing.until, table.period, nil, table.slug):
-            yield _opening_finding("continuity", table, flow, last_closing)
+        difference = last.flow.closing + last.behind - flow.opening
+        if difference and reaches(last.until, table.period, nil, table.slug):
+            yield flow, last, difference
 
 
 def _new_accounts(
@@ -194,15 +209,17 @@ def _account_with_same_balance(flow: Flow, absent: Mapping[Account, _Closing]) -
     return min(found, key=lambda account: account[1] != flow.series, default=None)
 
 
-def _record_closings(valid_tables: Sequence[Resource], closings: _Closings) -> None:
-    """Record each account's closing; an account that a valid table omits keeps its balance."""
-    for table in valid_tables:
+def _record_closings(
+    tables: Sequence[Resource], closings: _Closings, behind: Mapping[Account, Decimal]
+) -> None:
+    """Record each account's closing; an account that a table omits keeps its balance."""
+    for table in tables:
         for account, closing in closings.items():
             if account[0] == table.slug:
                 closings[account] = replace(closing, until=table.period)
-        closings |= {
-            (table.slug, flow.series): _Closing(table, flow, table.period) for flow in carried_flows(table)
-        }
+        for flow in carried_flows(table):
+            account = table.slug, flow.series
+            closings[account] = _Closing(table, flow, table.period, behind=behind.get(account, ZERO))
 
 
 def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil) -> Iterator[Finding]:

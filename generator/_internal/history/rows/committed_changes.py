@@ -16,6 +16,7 @@ from generator._internal.diff.text_table import CompareProblem
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.erasures import erased_versions, read_erasures
+from generator._internal.history.corrections.followers import without_followers
 from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import (
@@ -23,7 +24,6 @@ from generator._internal.history.corrections.record_corrections import (
     Read,
     commit_correction,
     tables_of_version,
-    without_followers,
 )
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.logged_lines import logged_lines, served_versions

@@ -22,8 +22,17 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     ),
     "continuity": Wording(
         N_("{series}期初结余 {opening}，与{period}的期末结余 {closing} 不同"),
-        N_("请核对两期；更正过上期的，本期写着的结转和余额也要随着改"),
+        N_("请核对两期；更正过上期的，运行 cunwu carry，以后各期写着的结转和余额就随着改好"),
+        at_desk=N_("请核对两期；更正过上期的，本期写着的结转和余额也要随着改"),
+        in_sheet=N_("请核对两期；更正过上期的，本期写着的结转和余额也要随着改"),
         example="finance/2026-02.csv 第 2 行「结余」 | closing=10,000.00 | opening=10,010.00 | period=2026年1月 | series=村集体 银行：",
+    ),
+    "opening-behind": Wording(
+        N_("{series}照前面各期的账算，期初结余应是 {carried}，这一期用的是 {opening}，相差 {difference}"),
+        N_("请先改好前面接不上的那一期；是更正引起的，运行 cunwu carry，以后各期一起改好"),
+        "warning",
+        at_desk=N_("请先改好前面接不上的那一期"),
+        example="finance/2026-03.csv 第 2 行「结余」 | carried=11,479.50 | difference=10.00 | opening=11,489.50 | series=村集体 银行：",
     ),
     "balance-missing": Wording(
         N_("{series}{period}期末（第 {line} 行）有 {closing}，本表没有接着写"),
