@@ -65,6 +65,7 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
                 "登记审核、张贴、更正或本期无：cunwu register 青石村 finance 2026-10 --posted-from 2026-11-06"
             ),
         ),
+        "carry": ("clerk.carry", N_("更正以后，把结余结转到以后各期的表里：cunwu carry 青石村")),
         "poster": ("clerk.poster", N_("印张贴页（PDF）：cunwu poster 青石村 2026-09")),
         "sync": ("clerk.sync_county", N_("同步：取回别人的改动，把提交过的记录连同名单、票据送到服务器")),
     },

@@ -5,7 +5,7 @@ A figure *follows* when it is recomputed from its changed source.
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
@@ -42,30 +42,59 @@ def carried_contents(
     A figure follows only if it agreed with its source before. In ``changed_items`` it also follows a source
     that is new: the month that is handed in late.
     """
-    sources = {table.path: known for table, known in _DependencyWalker(before).unchanged()}
+    sources = sources_of(before)
     contents = {}
     chain = _DependencyWalker(after)
     for table, known in chain.in_order():
         if table.path not in movable:
             chain.close(table, known)
             continue
-        former = sources[table.path]
-        completed = with_missing_rows(table, former[1], known[1])
-        updated = _updated_figures(
-            completed,
-            _derived_figures(completed, *former),
-            known,
-            follows_new=table.item.name in changed_items,
+        followed, content = _follow(
+            table, sources[table.path], known, follows_new=table.item.name in changed_items
         )
-        content = _rewrite_csv(completed, updated, _derived_figures(completed, *known))
         if content is not None:
             contents[table.path] = content
-        chain.close(_with_figures(completed, updated), known)
+        chain.close(followed, known)
     return contents
 
 
 # What a table is computed from: the closings before it, and the tables of other items.
 Known = tuple[Mapping[Key, Decimal], Others]
+
+
+def sources_of(package: Package) -> dict[str, Known]:
+    """Return by path what each readable table is computed from."""
+    return {table.path: known for table, known in _DependencyWalker(package).unchanged()}
+
+
+def caught_up_contents(table: Resource, known: Known, formers: Iterable[Known]) -> Iterator[bytes | None]:
+    """Yield the bytes with which a table that was left behind may agree with ``known`` again.
+
+    A written opening only repeats the last closing, so it always follows. Any other figure also vouches for
+    entries, and may be all that shows a slip in them: it follows only from one of its ``formers``.
+    """
+    now = _derived_figures(table, *known)
+    behind = [amount for spot, amount in now.items() if _stated_amount(table, spot) not in (None, amount)]
+    if not behind:
+        return
+    if table.table.states_opening or set(behind) <= set(known[0].values()):
+        yield _follow(table, ({}, {}), known, follows_new=True)[1]
+    for former in formers:
+        # What a period that is now missing once gave is not written out.
+        if _derived_figures(table, *former).keys() <= now.keys():
+            yield _follow(table, former, known, follows_new=False)[1]
+
+
+def _follow(
+    table: Resource, former: Known, known: Known, *, follows_new: bool
+) -> tuple[Resource, bytes | None]:
+    """Return a table once its sources are ``known`` in place of ``former``, and its bytes if they change."""
+    completed = with_missing_rows(table, former[1], known[1])
+    updated = _updated_figures(
+        completed, _derived_figures(completed, *former), known, follows_new=follows_new
+    )
+    content = _rewrite_csv(completed, updated, _derived_figures(completed, *known))
+    return _with_figures(completed, updated), content
 
 
 class _DependencyWalker:

@@ -1,0 +1,69 @@
+"""cunwu carry: writes corrected balances into the later tables that repeat them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import click
+
+from generator._internal.checks.arithmetic.continuity import account_prefix, carried_flows
+from generator._internal.checks.figures import money
+from generator._internal.commands.arguments import resolve_village
+from generator._internal.commands.common_options import effective_date, root_option
+from generator._internal.config.county_config import load_config
+from generator._internal.importer.write.catch_up import CaughtUp, catch_up
+from generator._internal.messages import _
+from generator._internal.programs.server_user import require_owner
+from generator._internal.records.find_files import list_files, walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.reports.finding_json import masked
+from generator._internal.reports.finding_text import line_with_file
+from generator._internal.system.atomic_write import write_atomic
+
+
+@click.command()
+@click.argument("village", required=False)
+@root_option
+def carry(village: str | None, root: Path) -> None:
+    """Carry in VILLAGE, else in the village around this folder, else in all; exit 1 if errors remain."""
+    require_owner(root)
+    config = load_config(root, needs_private=False)
+    county, reader = walk_county(config), PackageReader(config)
+    day = effective_date(None, config.settings.check_as_of)
+    around = [
+        one for one in county.villages if Path.cwd().is_relative_to(config.settings.content / one.folder)
+    ]
+    count, errors = 0, []
+    for one in [resolve_village(county, village)] if village else around or county.villages:
+        listing = list_files(one, config)
+        tables, left = catch_up(reader.read_package(one, listing), config, day)
+        for table in tables:
+            path = next(Path(file.path) for file in listing.files if file.display_path == table.old.path)
+            write_atomic(path, table.content, mode=path.stat().st_mode & 0o777)
+            click.echo("\n  ".join(_change_lines(table)))
+        count += len(tables)
+        errors += left
+    if count:
+        click.echo(_("已结转 {count} 张表，请核对后提交").format(count=count))
+    if errors:
+        click.echo(_("下面的错误不能靠结转改对，请核对、改好后再运行一次："))
+        click.echo("\n".join(line_with_file(masked(error)) for error in errors))
+        raise SystemExit(1)
+    if not count:
+        click.echo(_("没有要结转的"))
+
+
+def _change_lines(table: CaughtUp) -> Iterator[str]:
+    yield f"{table.old.village.name} {table.old.title}"
+    for old, new in zip(carried_flows(table.old), carried_flows(table.new), strict=True):
+        figures = (
+            (_("期初"), old.opening, new.opening),
+            (_("收入"), old.income, new.income),
+            (_("支出"), old.expense, new.expense),
+            (_("期末"), old.closing, new.closing),
+        )
+        if changes := [f"{word} {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
+            yield account_prefix(table.old, old) + "，".join(changes)
+    if not table.keeps_layout:
+        yield _("已改写成规范写法：{path}").format(path=table.old.path)

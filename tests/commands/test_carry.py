@@ -1,0 +1,135 @@
+"""cunwu carry: later tables follow a correction, and nothing else in them changes."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
+from tests.support.git.recording import Records
+
+HEAD = "日期,摘要,收入,支出\n"
+JANUARY = HEAD + "2026-01-01,上月结转,52000,\n2026-01-20,修水渠,,{}\n"
+ROWS = "2026-02-08,收鱼塘承包费,8000,\n2026-02-09,垃圾清运,,850\n"
+FEBRUARY = HEAD + "2026-02-01,上月结转,{opening},\n" + ROWS
+MARCH = HEAD + "2026-03-01,上月结转,{closing},\n2026-03-09,电费,,120\n"
+BALANCES = (
+    "日期,摘要,收入,支出,余额\n2026-02-08,收鱼塘承包费,8000,,{both}\n2026-02-09,垃圾清运,,850,{closing}\n"
+)
+OLD = {"opening": 48800, "both": 56800, "closing": 55950}
+NEW = {name: amount + 900 for name, amount in OLD.items()}
+
+
+class Books(Records):
+    """A village whose January is still to be corrected from 3200 to 2300."""
+
+    def month(self, number: int) -> Path:
+        return self.root / f"content/dong/xi/finance/2026-{number:02}.csv"
+
+    def correct(self) -> None:
+        self.commit("2026-04-01", "初稿")
+        self.month(1).write_bytes(JANUARY.format(2300).encode())
+
+    def carry(self, code: int = 0) -> str:
+        done = cunwu("carry", cwd=self.root)
+        assert done.returncode == code, done.stdout + done.stderr
+        return done.stdout
+
+
+@pytest.fixture
+def books(tmp_path: Path) -> Books:
+    found = Books(county_at(tmp_path / "county"))
+    for folder in filter(Path.is_dir, list(found.month(1).parents[1].iterdir())):
+        shutil.rmtree(folder)
+    found.month(1).parent.mkdir()
+    for number, text in enumerate((JANUARY, FEBRUARY, MARCH), 1):
+        found.month(number).write_bytes(text.format(3200, **OLD).encode())
+    return found
+
+
+@pytest.mark.parametrize(
+    ("form", "encoding"),
+    [
+        (
+            f"2026年2月收支明细,,,\n{FEBRUARY},合计,8000,850\n,本月结余,{{closing}},\n".replace("\n", "\r\n"),
+            "gbk",
+        ),
+        (FEBRUARY + ',合计,"{both:,.2f}",850\n', "utf-8-sig"),
+        (("上月结余：{opening}元,,,\n" + HEAD + ROWS).replace(",", "\t"), "utf-16"),
+        (HEAD + ROWS + ",本月结余,{closing},\n", "utf-8"),
+        (HEAD + ROWS, "utf-8"),
+        (BALANCES, "utf-8"),
+        (FEBRUARY + "2026-02-10,收补助,48800,\n2026-02-11,修路,,48800\n,合计,56800,49650\n", "utf-8"),
+    ],
+    ids=["totals", "opening-in-total", "title", "closing", "bare", "balances", "equal-amounts"],
+)
+def test_only_the_balances_change_in_a_file_as_it_was_saved(books: Books, form: str, encoding: str):
+    books.month(2).write_bytes(form.format(**OLD).encode(encoding))
+    books.correct()
+
+    assert "期初 55,950.00 → 56,850.00，期末 55,830.00 → 56,730.00" in books.carry()
+    assert books.month(2).read_bytes() == form.format(**NEW).encode(encoding)
+    assert books.month(3).read_bytes() == MARCH.format(**NEW).encode()
+
+
+def test_a_committed_correction_is_carried_once(books: Books):
+    books.month(2).write_bytes(BALANCES.format(**OLD).encode())
+    books.correct()
+    books.commit("2026-04-02", "更正")
+
+    assert "已结转 2 张表" in books.carry()
+    assert books.carry() == "没有要结转的\n"
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        FEBRUARY.replace("850", "85O"),
+        FEBRUARY + ",本月结余,55000,\n",
+        BALANCES.replace("850", "580"),
+        BALANCES.replace("8000", "8800"),
+        HEAD + ROWS.replace("850", "580") + ",本月结余,{closing},\n",
+    ],
+    ids=["unreadable", "closing", "later-entry", "first-entry", "no-opening"],
+)
+def test_a_month_with_a_slip_of_its_own_is_neither_changed_nor_crossed(books: Books, form: str):
+    books.month(2).write_bytes(form.format(**OLD).encode())
+    books.correct()
+
+    assert "2026-02.csv" in books.carry(code=1)
+    assert books.month(2).read_bytes() == form.format(**OLD).encode()
+    assert books.month(3).read_bytes() == MARCH.format(**OLD).encode()
+
+
+def test_a_missing_month_is_not_crossed(books: Books):
+    books.correct()
+    books.month(2).unlink()
+
+    assert books.carry() == "没有要结转的\n"
+
+
+def test_a_statement_follows_the_ledger_that_it_sums_up(books: Books):
+    ledger = (
+        "日期,主体,账户,类别,摘要,收入,支出\n2026-01-01,村集体,银行,上月结转,上月结转,52000,\n"
+        "2026-01-20,村集体,银行,维修养护,修水渠,,{}\n"
+    )
+    statement = (
+        "行次,主体,类别,项目,金额,说明\n1,村集体,上期结余,银行,52000,\n2,村集体,上期结余,合计,52000,\n"
+        "3,村集体,收入,合计,0,\n4,村集体,支出,维修养护,{0},\n5,村集体,支出,合计,{0},\n"
+        "6,村集体,本期结余,银行,{1},\n7,村集体,本期结余,合计,{1},\n"
+    )
+    source, summary = books.month(1), books.month(1).parents[1] / "finance_summary/2026Q1.csv"
+    summary.parent.mkdir()
+    summary.write_bytes(statement.format(3200, 48800).encode())
+    source.write_bytes(ledger.format(3200).encode())
+    for number in (2, 3):
+        idle = ledger.partition("2026-01-20")[0].replace("-01-", f"-0{number}-").replace("52000", "48800")
+        books.month(number).write_bytes(idle.encode())
+    books.commit("2026-04-01", "初稿")
+    source.write_bytes(ledger.format(2300).encode())
+
+    assert "支出 3,200.00 → 2,300.00" in books.carry()
+    assert summary.read_bytes() == statement.format(2300, 49700).encode()
