@@ -38,6 +38,18 @@ def test_a_line_that_is_no_trailer_gives_nothing(message: str):
     assert read_trailers(message) == NO_TRAILERS
 
 
+@pytest.mark.parametrize(
+    "message",
+    [
+        "Squashed:\n\ncommit 1\n\n    更正原因: 抄错\n    见凭证\n\ncommit 2\n\n    更正原因: 漏记\n",
+        "更正 (#3)\n\n* 更正原因: 抄错\n\n* 改\n\n更正原因: 漏记\n\n* 再改\n\n更正原因: 抄错\n",
+    ],
+    ids=["by git", "by a code host"],
+)
+def test_a_squash_keeps_each_reason_once(message: str):
+    assert read_trailers(message).reason == "抄错；漏记"
+
+
 def test_addresses_and_long_numbers_are_not_repeated():
     number = "1" + "3" * 10
     found = read_trailers(f"更正原因: 电话 {number}，<a.b@example.invalid> 来信\x1b[31m\n").reason

@@ -17,7 +17,8 @@ _FIELDS = {
     WITHDRAWN: "withdrawn",
     ALSO_PREPARED: "also_prepared",
 }
-_LINE = re.compile(rf"\s*({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
+# A code host lists the subjects of squashed commits with bullets.
+_LINE = re.compile(rf"\s*(?:[*-] +(?={REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
 _ADDRESS = re.compile(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 
@@ -44,19 +45,22 @@ NO_TRAILERS = Trailers()
 
 
 def read_trailers(message: str) -> Trailers:
-    """Return the trailers of a commit message; an indented line continues the previous one."""
+    """Return the trailers of a commit message; a line that is indented further continues one."""
     values: dict[str, list[str]] = {}
     current: list[str] | None = None
+    margin = 0
     for line in message.splitlines():
+        indent = len(line) - len(line.lstrip())
         match = _LINE.fullmatch(line)
         if match is not None:
             current = values.setdefault(_FIELDS[match[1]], [])
             current.append(presentable(match[2]))
-        elif current and line[:1].isspace() and line.strip():
+            margin = indent
+        elif current and indent > margin and line.strip():
             current[-1] += presentable(line.strip())
         else:
             current = None
-    return Trailers(**{name: "；".join(filter(None, texts)) for name, texts in values.items()})
+    return Trailers(**{name: "；".join(filter(None, dict.fromkeys(texts))) for name, texts in values.items()})
 
 
 def presentable(text: str) -> str:
