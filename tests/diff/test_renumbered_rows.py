@@ -105,6 +105,33 @@ def test_rows_appended_after_a_gap_are_not_taken_for_the_deleted_last_one(config
     assert edits(compared(config, month(PAPER, PIPES), after)) == ([4, 5], [4], [])
 
 
+def test_rows_that_share_no_day_text_or_amount_are_two_rows(config: CountyConfig):
+    table = compared(config, month(PAPER, LAND), month(BROOM, LAND))
+
+    assert edits(table) == ([3], [3], []) and not table.is_replaced
+
+
+def test_another_ledger_is_not_paired_by_its_opening_or_a_day_in_common(config: CountyConfig):
+    head = "日期,摘要,收入,支出\n2026-09-01,上月结转,"
+    before = f"{head}30000,\n2026-09-05,慰问,,3000\n2026-09-08,修路,,700\n"
+    after = f"{head}52000,\n2026-09-05,工资,,2400\n2026-09-12,电费,,90\n"
+
+    table = compared(config, before, after)
+
+    assert edits(table) == ([2, 3, 4], [2, 3, 4], []) and table.is_replaced
+
+
+@pytest.mark.parametrize(("right", "slip"), [("850", "85O"), ("52000", "52OOO")])
+def test_an_unreadable_amount_is_listed_and_moves_no_money(config: CountyConfig, right: str, slip: str):
+    sound = "日期,摘要,收入,支出\n2026-09-01,上月结转,52000,\n2026-09-05,清运,,850\n"
+    versions = (sound, sound.replace(right, slip))
+
+    for before, after in (versions, versions[::-1]):
+        table = compared(config, before, after)
+        assert slip in "".join(diff_row_lines(table))
+        assert (table.entered.moves, table.entered.effects, table.entered.unreadable) == ((), (), 1)
+
+
 def test_a_number_with_letters_runs_too(config: CountyConfig):
     head = "编号,岗位,发放金额\n"
     before, after = "B01,主任,9000\nB02,会计,6000\n", "B01,会计,6000\n"

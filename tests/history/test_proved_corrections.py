@@ -94,8 +94,8 @@ def test_one_explained_commit_does_not_explain_another_of_the_same_publication(c
     county.put(*LARGE)
     county.step("2026-10-11")
 
-    assert county.reasons() == [("528.00", "", ""), ("0.00", "抄错了", "监委会")]
-    assert "几次提交一起发布，至少有一次未说明原因" in county.list()
+    assert county.reasons() == [("528.00", "抄错了；另有改动未说明原因", "")]
+    assert "抄错了；另有改动未说明原因" in county.list()
 
 
 def test_the_last_commit_of_a_merged_branch_does_not_explain_those_before_it(county: Audited):
@@ -109,7 +109,7 @@ def test_the_last_commit_of_a_merged_branch_does_not_explain_those_before_it(cou
     county.records.git("merge", "--quiet", "--no-ff", "--no-edit", "side", day="2026-10-11")
     county.publish("2026-10-11")
 
-    assert county.reasons() == [("528.00", "", "")]
+    assert county.reasons() == [("528.00", "抄错了；另有改动未说明原因", "")]
 
 
 def test_a_pull_that_merges_leaves_each_published_change_its_reason(county: Audited):

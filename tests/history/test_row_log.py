@@ -89,13 +89,8 @@ def test_a_row_is_followed_through_renumbering_and_resaving(county: Logged):
         **{"role": "乡镇代理会计", "reviewed": "监委会（account-liuhe-4f5e）"},
     }
     fold = county.fold("n003")
-    assert re.findall(r"[\d,.]+(?=\s元)", fold) == [
-        "1,830.00",
-        "1,830.00",
-        "1,380.00",
-        "1,380.00",
-        "1,308.00",
-    ]
+    assert re.findall(r"[\d,.]+(?=元)", fold) == ["1,830", "1,830", "1,380", "1,380", "1,308"]
+    assert "<del>1,380元</del>" in county.content().partition('<details class="life">')[0]
     assert "2026年10月9日 公开" in fold
     assert f"原因：金额录错 乡镇代理会计编制，监委会审核 版本 {first[:7]}" in fold
     assert "zhangsan" not in fold
@@ -162,7 +157,7 @@ def test_a_version_between_two_publications_is_in_the_log_and_not_on_the_page(co
 
     (row,) = county.log("柳河村 记-020")
     assert [one["published"] for one in row["versions"]] == ["2026-10-09", "", "2026-10-11"]
-    assert "1,380.00" in county.fold("n002")
+    assert "1,380元" in county.fold("n002")
     assert "999" not in county.fold("n002")
 
 
@@ -194,7 +189,7 @@ def test_articles_and_counts_of_votes_are_rows(county: Logged):
     assert county.cells("https://example.invalid/liuhe/village_rules/2026/#a2") == told
     assert county.cells("柳河村 election 候选人", name) == [("changed", {"得票": [votes, "400"]})]
     assert f"<del>{SWEEP}</del>" in county.content("village_rules/2026/")
-    assert f"<del>{votes}\N{NO-BREAK SPACE}票</del>" in county.content("election/2026-04-18/")
+    assert f"<del>{votes}票</del>" in county.content("election/2026-04-18/")
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,7 @@ def test_an_edited_first_opening_is_shown_with_both_figures(county: ShownCounty)
 
     page = county.served("corrections/index.html")
 
-    assert "50000.00 → 45000.00" in page.replace(",", "")
+    assert "50000元 → 45000元" in page.replace(",", "")
     assert "没有直接改动" not in page and "上期结余带来" not in page
     assert county.corrections()[0]["money"] == "5000.00"
 

@@ -36,7 +36,7 @@ def test_the_page_shows_old_and_new_when_who_why_and_the_balance_in_one_line(cor
     assert "公开以后改过 1 次" in told
     assert "2026年10月12日 · 会计 · 改动 · 监委会审核" in told
     assert "原因：票据录入错误" in told
-    assert "支出 380.00 → 308.00" in told
+    assert "办公用品：380元 → 308元" in told
     assert "影响村集体 银行 本期结余 +72.00 元" in told
     assert "结余 620.00" not in told
     assert commit[:7] in told
@@ -140,8 +140,8 @@ def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: 
 
     content = corrected_list(county, ("a" * 64, "a" * 64))
 
-    assert "内容 3 → 4" in content
-    assert "内容 300.00 → 400.00" in content
+    assert "户数（人数）：3 → 4" in content
+    assert "金额合计：300元 → 400元" in content
     fields = county.book().config.catalogue.versions["subsidy"][-1].schema.fields
     assert next(field.example for field in fields if field.role == "person") not in content
 

@@ -30,8 +30,8 @@ def test_a_change_on_the_day_of_publication_is_a_correction(public: Public):
     public.publish("2026-10-09")
 
     assert public.told() == ["changed 2026-10-09"]
-    assert "支出 380.00 → 308.00" in public.list()
-    assert "支出 380.00 → 308.00" in words(public.content())
+    assert "办公用品：380元 → 308元" in public.list()
+    assert "办公用品：380元 → 308元" in words(public.content())
 
 
 def test_a_commit_that_claims_an_earlier_day_hides_nothing(public: Public):
@@ -152,7 +152,7 @@ def test_a_version_that_was_published_from_a_branch_is_found_after_the_merge(pub
     public.records.git("checkout", "--quiet", "main")
     public.records.merge("submission", "2026-10-12", "采用")
 
-    assert "支出 308.00 → 300.00" in public.list()
+    assert "办公用品：308元 → 300元" in public.list()
     assert "找不到" not in public.list()
 
 
@@ -186,7 +186,7 @@ def test_a_list_of_persons_whose_display_is_over_was_not_corrected(public: Publi
     seal = f'rows: "2"\ntotals:\n  金额: "200.00"\nroot: {"b" * 64}\n'
     county.put("subsidy/2026Q3--elderly.sealed.yaml", seal)
     public.records.commit("2026-10-12")
-    assert "内容 1 → 2" in public.list()
+    assert "户数（人数）：1 → 2" in public.list()
     assert correction_news(public.book()) == []
 
 

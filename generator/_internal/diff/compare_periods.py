@@ -20,7 +20,16 @@ from generator._internal.diff.file_diff import FileChanges, TableChange, tables_
 from generator._internal.diff.manual_changes import find_manual_changes
 from generator._internal.diff.snapshots import Snapshot
 from generator._internal.diff.table_diff import compare_tables
-from generator._internal.diff.text_table import EMPTY, ZERO, CompareProblem, Row, TextTable, cell_number
+from generator._internal.diff.text_table import (
+    EMPTY,
+    ZERO,
+    CompareProblem,
+    Row,
+    TextTable,
+    are_readable,
+    cell_number,
+)
+from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import read_stem
 from generator._internal.records.record_path import RecordPath, parse_record_path
@@ -79,6 +88,9 @@ def _changes(
     if item.is_private:
         schemas = [TableSchema((), earlier.columns[:1])]
     elif item.has_check(RunningBalance):
+        for unread, table in (("before", earlier), ("after", now)):
+            if problem := _unreadable_amount(table, item.schema):
+                return FileChanges(refusal=problem, unread=unread)
         balances = _balance_changes(earlier, now, item)
         schema = _sum_schema(item.schema)
         earlier, now, schemas = _sums(earlier, schema), _sums(now, schema), [schema]
@@ -95,6 +107,15 @@ def _changes(
             return FileChanges(() if is_same else (TableChange("", schema, difference, manual, now),))
     assert isinstance(difference, CompareProblem)
     return FileChanges(refusal=difference)
+
+
+def _unreadable_amount(table: TextTable, schema: TableSchema) -> CompareProblem | None:
+    numeric = {field.name for field in schema.fields if field.is_numeric}
+    for row, line in zip(table.rows(), table.lines, strict=True):
+        for name, cell in zip(table.columns, row, strict=True):
+            if name in numeric and not are_readable(cell):
+                return CompareProblem(_("金额不明"), line, name)
+    return None
 
 
 def _cross_period_key(item: DisclosureItem) -> tuple[str, ...]:

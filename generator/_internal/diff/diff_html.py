@@ -65,10 +65,8 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
     )
     if not (manual.added or manual.removed or manual.changed) or file.kind != FileChangeKind.CHANGED:
         return _TableView(table.part, lines)
-    rows: list[tuple[RowAt, str, Sequence[CellChange]]] = [(row, "gone", ()) for row in manual.removed]
-    rows += [(change.after, "changed", change.cells) for change in manual.changed]
-    rows += [(row, "new", ()) for row in manual.added]
-    rows.sort(key=lambda entry: entry[0].line)
+    styles = {"removed": "gone", "added": "new"}
+    rows = [(row, styles.get(kind, kind), cells) for kind, row, cells in manual.by_line()]
     grid = [_cells(row, changed, names) for row, _style, changed in rows]
     used = [index for index in range(len(names)) if any(cells[index] != (None, "") for cells in grid)]
     views = [

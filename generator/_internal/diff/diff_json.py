@@ -76,6 +76,8 @@ def _table(table: TableChange) -> dict[str, object]:
             for e in manual.effects
         ],
         "followed": manual.followed,
+        "unreadable": manual.unreadable,
+        "is_replaced": table.is_replaced,
         "renumbered": [{"column": c.column, "before": c.before, "after": c.after} for c in manual.renumbered],
     }
 

@@ -59,13 +59,27 @@ def file_lines(file: FileDiff) -> Iterator[str]:
             yield from diff_row_lines(table)
 
 
+def edits_text(table: TableChange) -> str:
+    """Return how many rows of a table were edited and what that comes to; "" if none was."""
+    manual = table.entered
+    parts = (
+        _("整份换了") if table.is_replaced else "",
+        counts_text(len(manual.added), len(manual.removed), len(manual.changed)),
+        moves_text(manual.moves),
+        _unreadable_text(manual.unreadable),
+    )
+    return _("；").join(filter(None, parts))
+
+
+def _unreadable_text(count: int) -> str:
+    return _("有 {count} 格金额读不出，没有算在里面").format(count=count) if count else ""
+
+
 def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
     """Yield the summary of one table's changes: rows, money, balances and derived cells."""
     manual = table.entered
-    counts = counts_text(len(manual.added), len(manual.removed), len(manual.changed))
-    parts = [part for part in (counts, moves_text(manual.moves)) if part]
-    if parts:
-        yield _("；").join(parts)
+    if summary := edits_text(table):
+        yield summary
     elif manual.effects and not manual:
         yield _("没有直接改动，只是随前面的期间变动")
     for balance in manual.effects:
@@ -79,21 +93,12 @@ def diff_row_lines(table: TableChange) -> Iterator[str]:
     difference, manual = table.difference, table.entered
     yield from column_lines(difference.columns)
     yield from renumbered_lines(manual.renumbered)
-    lines: list[tuple[int, int, str]] = []
-    for row in manual.removed:
-        label = row_label(row, difference, table.schema)
-        whole = filled_cells(row, difference)
-        lines.append((row.line, 0, _("－ {label}：{cells}").format(label=label, cells=whole)))
-    for change in manual.changed:
-        label = row_label(change.after, difference, table.schema)
-        cells = _("；").join(cell_text(cell) for cell in change.cells)
-        lines.append((change.after.line, 1, _("改 {label}：{cells}").format(label=label, cells=cells)))
-    for row in manual.added:
-        label = row_label(row, difference, table.schema)
-        whole = filled_cells(row, difference)
-        lines.append((row.line, 2, _("＋ {label}：{cells}").format(label=label, cells=whole)))
-    for _line, _order, text in sorted(lines, key=lambda entry: entry[:2]):
-        yield text
+    whole = {"removed": _("－ {label}：{cells}"), "added": _("＋ {label}：{cells}")}
+    for kind, row, cells in manual.by_line():
+        yield whole.get(kind, _("改 {label}：{cells}")).format(
+            label=row_label(row, difference, table.schema),
+            cells=_("；").join(map(cell_text, cells)) or filled_cells(row, difference),
+        )
 
 
 def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -110,7 +115,9 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
         AmountChange(column, unit, net, moved) for (column, unit), (net, moved) in comparison.money.items()
     ]
     if moves:
-        yield _("数额变动：{moves}").format(moves=moves_text(moves))
+        unreadable = sum(one.entered.unreadable for file in comparison.files for one in file.changes.tables)
+        parts = filter(None, (moves_text(moves), _unreadable_text(unreadable)))
+        yield _("数额变动：{moves}").format(moves=_("；").join(parts))
     if len(comparison.largest) > 1:
         yield _("变动最大的几处：")
         for change in comparison.largest:

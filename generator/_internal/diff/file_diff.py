@@ -10,13 +10,14 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.diff.balance_changes import BalanceChange
 from generator._internal.diff.manual_changes import ManualChanges, find_manual_changes
 from generator._internal.diff.running_numbers import has_running_number
-from generator._internal.diff.table_diff import TableDiff, compare_tables
+from generator._internal.diff.table_diff import RowAt, TableDiff, compare_tables
 from generator._internal.diff.text_table import (
     EMPTY,
     ZERO,
     CompareProblem,
     Row,
     TextTable,
+    are_readable,
     cell_number,
     parse_text_table,
     table_of,
@@ -54,6 +55,24 @@ class TableChange:
     difference: TableDiff
     entered: ManualChanges
     after: TextTable = field(default=EMPTY, repr=False)
+
+    @property
+    def name_column(self) -> str:
+        """Return the column that says what a row is about, "" if there is none."""
+        columns = (self.schema.name_of(role) for role in ("lead", "label"))
+        return next((name for name in columns if name and name in self.difference.columns.names), "")
+
+    def name_of(self, row: RowAt) -> str:
+        """Return what a row is about, "" if it does not say."""
+        return row.cells[self.difference.columns.names.index(self.name_column)] if self.name_column else ""
+
+    @property
+    def is_replaced(self) -> bool:
+        """Return whether another table took the file's place: none of its several rows is left."""
+        found = self.difference
+        is_whole_file = bool(found.key and self.schema.fields) and not self.part
+        has_several = len(found.added) * len(found.removed) > 1
+        return is_whole_file and has_several and not (found.changed or found.unchanged)
 
 
 @frozen
@@ -179,20 +198,21 @@ def list_total_title(name: str) -> str:
     return _("{name}合计").format(name=name)
 
 
-def _list_facts(count: int, totals: Mapping[str, Decimal], root: str = "") -> list[Row]:
+def _list_facts(count: int, totals: Mapping[str, Decimal | str], root: str = "") -> list[Row]:
     """Return the public facts about a list of persons."""
     facts: list[Row] = [(_("户数（人数）"), str(count))]
     facts += [(list_total_title(name), str(total)) for name, total in totals.items()]
     return [*facts, (_(LIST_DIGEST), root[:_DIGEST_DIGITS])] if root else facts
 
 
-def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal]:
-    sums = {}
+def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal | str]:
+    sums: dict[str, Decimal | str] = {}
     for column in schema.fields:
         is_summed = column.is_numeric and (column.role == "amount" or column.unit in COUNTED_UNITS)
         if is_summed and column.name in table.columns:
             index = table.columns.index(column.name)
-            sums[column.name] = sum((cell_number(row[index]) for row in table.rows()), ZERO)
+            cells = [row[index] for row in table.rows()]
+            sums[column.name] = sum(map(cell_number, cells), ZERO) if are_readable(*cells) else _("金额不明")
     return sums
 
 

@@ -15,12 +15,13 @@ from generator._internal.diff.balance_changes import (
 )
 from generator._internal.diff.running_numbers import step_between
 from generator._internal.diff.table_diff import CellChange, RowAt, RowChange, TableDiff
-from generator._internal.diff.text_table import ZERO, TextTable, cell_number
+from generator._internal.diff.text_table import ZERO, TextTable, are_readable, cell_number
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 
 MONEY_ROLES = ("income", "expense", "amount")
+_AMOUNT_ROLES = (*MONEY_ROLES, "opening", "balance", "closing")
 
 
 @frozen
@@ -39,7 +40,7 @@ class ManualChanges:
 
     ``followed`` counts the derived cells that are left out; ``effects`` summarises them by series.
     ``renumbered`` are the running numbers that changed, and the vouchers that moved with them; ``changed``
-    leaves them out.
+    leaves them out. ``unreadable`` counts the changed amounts that are no numbers, and are in no sum.
     """
 
     added: tuple[RowAt, ...]
@@ -49,6 +50,14 @@ class ManualChanges:
     effects: tuple[BalanceChange, ...] = ()
     followed: int = 0
     renumbered: tuple[CellChange, ...] = ()
+    unreadable: int = 0
+
+    def by_line(self) -> list[tuple[str, RowAt, tuple[CellChange, ...]]]:
+        """Return each row with what became of it ("removed", "changed", "added") and its changed cells."""
+        rows: list[tuple[str, RowAt, tuple[CellChange, ...]]] = [("removed", row, ()) for row in self.removed]
+        rows += (("changed", row.after, row.cells) for row in self.changed)
+        rows += (("added", row, ()) for row in self.added)
+        return sorted(rows, key=lambda entry: entry[1].line)
 
     def __bool__(self) -> bool:
         return bool(self.added or self.removed or self.changed or self.renumbered)
@@ -63,15 +72,22 @@ def find_manual_changes(
 ) -> ManualChanges:
     """Return the manual part of ``difference``; the checks of ``item`` say which cells are derived."""
     manual = _without_new_numbers(difference, schema)
+    amounts = {field.name for field in schema.fields if field.is_numeric and field.role in _AMOUNT_ROLES}
+    unreadable = sum(
+        cell.column in amounts and not are_readable(cell.before, cell.after)
+        for rows in (difference.added, difference.removed, difference.changed)
+        for row in rows
+        for cell in difference.cells_of(row)
+    )
     if item is not None and item.check_names and schema is item.schema:
         old = summarise_balances(before, difference.columns.before, item)
         new = summarise_balances(after, difference.columns.after, item)
         if old is not None and new is not None:
             manual = _without_balances(manual, new)
-            manual = replace(manual, effects=effects_of(old, new))
+            manual = replace(manual, effects=() if unreadable else effects_of(old, new))
         if total := item.check(Total):
             manual = _without_totals(manual, difference, total)
-    return replace(manual, moves=tuple(amount_changes(manual, difference, schema)))
+    return replace(manual, moves=tuple(amount_changes(manual, difference, schema)), unreadable=unreadable)
 
 
 def with_typed_openings(
@@ -129,7 +145,11 @@ def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChang
     """Leave out balances that the rows above them, or the former period, explain."""
     changed, followed = [], 0
     for row in manual.changed:
-        cells = [cell for cell in row.cells if not new.explains(cell.column, row.after.line)]
+        cells = [
+            cell
+            for cell in row.cells
+            if not (new.explains(cell.column, row.after.line) and are_readable(cell.before, cell.after))
+        ]
         followed += len(row.cells) - len(cells)
         if cells:
             changed.append(replace(row, cells=tuple(cells)))
@@ -178,13 +198,8 @@ def amount_changes(
 def _money_cells(
     row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
 ) -> Iterator[tuple[str, Decimal, Decimal]]:
-    """Yield each money cell's column, old and new value; a whole row counts from zero."""
+    """Yield each readable money cell's column, old and new value; a whole row counts from zero."""
     money = [f.name for f in schema.fields if f.is_numeric and f.role in MONEY_ROLES]
-    if isinstance(row, RowChange):
-        for cell in row.cells:
-            if cell.column in money:
-                yield cell.column, cell_number(cell.before), cell_number(cell.after)
-        return
-    for name, text in zip(difference.columns.names, row.cells, strict=True):
-        if name in money and text:
-            yield name, ZERO, cell_number(text)
+    for cell in difference.cells_of(row):
+        if cell.column in money and are_readable(cell.before, cell.after):
+            yield cell.column, cell_number(cell.before), cell_number(cell.after)

@@ -10,6 +10,11 @@ from generator._internal.diff.text_table import Row
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.item import TableSchema
 
+# Rows that have nothing to do with each other often agree in these.
+_GROUPING_ROLES = ("entity", "account", "category")
+# A day, a text and an amount: a row that has fewer cells of its own may have had them all corrected.
+_CELLS_OF_ANOTHER_ROW = 3
+
 
 def pair_rows(
     old: Mapping[int, Row],
@@ -22,6 +27,7 @@ def pair_rows(
 
     Both hold, by index, only the rows that may differ, with the columns ``names``. ``numbers`` are those of
     all rows of the later version. The surest likeness goes first, and rows that are alike keep their number.
+    Where one table took the place of another, no rows are paired.
     """
     pairing = _NumberedPairing(old, new, names, schema)
     said, day, lead = pairing.said, pairing.in_role("date"), pairing.in_role("lead")
@@ -39,7 +45,8 @@ def pair_rows(
         for edited in filter(None, (lead, day)):
             pairing.pair_alike([at for at in said if at not in edited], among=pairing.with_money())
     pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
-    return pairing.pairs
+    pairs = [(old[former], new[index]) for index, former in pairing.pairs.items()]
+    return {} if len(new) == len(numbers) and pairing.is_by_chance(pairs) else pairing.pairs
 
 
 def _cells(row: Row, columns: Sequence[int]) -> Row:
@@ -100,14 +107,41 @@ class _NumberedPairing(Pairing):
         derived = (at for at, field in self._fields.items() if field.is_derived or field.role == "balance")
         following = {self.key, *derived, *self.in_role("voucher")}
         self.said = [at for at in range(len(names)) if at not in following]
+        stated = {at: field for at, field in self._fields.items() if at in self.said}
+        self._money = [at for at, field in stated.items() if money_factor(field.unit)]
+        self._distinctive = [
+            at
+            for at, one in stated.items()
+            if one.role not in _GROUPING_ROLES and "enum" not in one.constraints
+        ]
 
     def in_role(self, role: str) -> list[int]:
         return [at for at, field in self._fields.items() if field.role == role]
 
     def with_money(self) -> set[int]:
         """Return the new rows left over that state an amount."""
-        money = [at for at in self.said if at in self._fields and money_factor(self._fields[at].unit)]
-        return {index for index, row in self.new.items() if any(row[at] not in ("", "0") for at in money)}
+        return {index for index, row in self.new.items() if self._has_money(row)}
+
+    def _has_money(self, row: Row) -> bool:
+        return any(row[at] not in ("", "0") for at in self._money)
+
+    def _shared(self, one: Row, other: Row) -> list[int]:
+        return [at for at in self._distinctive if one[at] == other[at] and one[at] not in ("", "0")]
+
+    def _are_unrelated(self, one: Row, other: Row) -> bool:
+        differing = sum(one[at] != other[at] for at in self._distinctive)
+        return differing >= _CELLS_OF_ANOTHER_ROW and not self._shared(one, other)
+
+    def is_by_chance(self, pairs: Sequence[tuple[Row, Row]]) -> bool:
+        """Return whether no entry stayed as it was, and few have more in common than a day.
+
+        Any two ledgers of one month have an opening, and some days and summaries alike.
+        """
+        entries = [(old, new) for old, new in pairs if self._has_money(new) or not self.in_role("balance")]
+        if any(_cells(old, self.said) == _cells(new, self.said) for old, new in entries):
+            return False
+        alike = sum(self._shared(old, new) != self.in_role("date") for old, new in entries)
+        return min(len(self.old), len(self.new)) > 2 * alike
 
     def pair_alike(self, columns: list[int], among: Container[int] | None = None) -> None:
         """Pair the rows that agree in ``columns``: first under one number, then in their order."""
@@ -123,7 +157,8 @@ class _NumberedPairing(Pairing):
         candidates = []
         for index, step in self._steps_nearby(numbers, last_step):
             number = read_running_number(numbers[index])
-            if (former := formers.get(number.plus(-step) if number else numbers[index])) is not None:
+            former = formers.get(number.plus(-step) if number else numbers[index])
+            if former is not None and not self._are_unrelated(self.old[former], self.new[index]):
                 differing = sum(self.old[former][at] != self.new[index][at] for at in self.said)
                 candidates.append((differing, abs(step), index, former))
         self.pair((index, former) for _differing, _step, index, former in sorted(candidates))

@@ -75,6 +75,13 @@ class TableDiff:
     def __bool__(self) -> bool:
         return bool(self.added or self.removed or self.changed or self.columns.is_changed)
 
+    def cells_of(self, row: RowAt | RowChange) -> Sequence[CellChange]:
+        """Return the changed cells of a row; one that came or went counts from nothing."""
+        if isinstance(row, RowChange):
+            return row.cells
+        cells = zip(self.columns.names, row.cells, strict=True)
+        return [CellChange(name, "", text) for name, text in cells if text]
+
     def key_of(self, row: RowAt) -> Row:
         """Return the key cells of ``row``; empty if the table has no key."""
         return tuple(row.cells[self.columns.names.index(name)] for name in self.key)

@@ -176,6 +176,11 @@ def is_number(text: str) -> bool:
     return _PLAIN.fullmatch(text) is not None
 
 
+def are_readable(*amounts: str) -> bool:
+    """Return whether each cell is empty or a plain number, and so can be counted."""
+    return all(is_number(text) for text in amounts if text)
+
+
 def cell_number(text: str) -> Decimal:
     """Return a cell's number, or zero if it is empty or not a plain number."""
     return Decimal(text) if _PLAIN.fullmatch(text) else ZERO

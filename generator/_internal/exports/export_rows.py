@@ -20,7 +20,8 @@ from generator._internal.exports.export_tables import (
     ExportTable,
     columns_by_field,
 )
-from generator._internal.history.corrections.record_corrections import Correction, kind_titles
+from generator._internal.history.corrections.correction_phrases import reason_text
+from generator._internal.history.corrections.record_corrections import Correction
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
 from generator._internal.model.publication_log import LogEntry
@@ -141,16 +142,19 @@ def _correction_rows(
     village_data: VillageData, tables: _Tables, village_cells: Row
 ) -> Iterator[tuple[str, Row]]:
     office_phones = office_lines([contact.phone for contact in village_data.village.contacts])
-    kind_labels = kind_titles()
     published_paths = {r.path for r in village_data.checked_village.package.resources if not r.is_held_back}
     number = 0
     for correction in village_data.corrections.entries:
         subject = correction.subject
         if (subject.name, "") not in tables:
             continue
-        trailers = (correction.role, correction.reviewed, correction.reason)
+        trailers = (
+            correction.role,
+            correction.reviewed,
+            correction.reason and reason_text(correction, office_phones),
+        )
         redacted = (redact_text(text, "", office_phones) for text in trailers)
-        details: Row = (correction.since, kind_labels[correction.kind], *redacted)
+        details: Row = (correction.since, correction.kind_title, *redacted)
         # If the table may not be shown today, list the correction without its cells.
         cells = list(_cells_of(correction)) if correction.path in published_paths else []
         for part, line, kind, column, old, new in cells or [("", None, "", "", "", "")]:

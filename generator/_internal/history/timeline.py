@@ -50,6 +50,16 @@ class FileVersion:
         )
 
     @property
+    def reason(self) -> str:
+        """Return why the file was corrected or withdrawn, "" where no commit says."""
+        return self.trailers.reason or self.trailers.withdrawn
+
+    @property
+    def joins_branches(self) -> bool:
+        """Return whether a merge made this content out of two, so that no single commit wrote it."""
+        return len((self.source or self.commit).parents) > 1
+
+    @property
     def role(self) -> str:
         """Return who made this version, as a role or as the name in git; never an address."""
         return "、".join(self.trailers.preparers) or (self.source or self.commit).author
@@ -107,22 +117,34 @@ def passed_by(change: FileChange, passed: Mapping[str, Iterable[str]]) -> tuple[
 
 
 def unmerged(versions: Iterable[FileVersion]) -> Iterator[FileVersion]:
-    """Yield ``versions``; a merge that took a file over unchanged is expanded into the merged commits.
+    """Yield ``versions``; a merge is expanded into the merged commits, and itself if it changed more.
 
     After a ``git pull`` that merges, a version that was published meanwhile is one of those commits.
     """
     for version in versions:
-        if not version.passed or not version.brought or version.brought[0][0] != version.blob:
+        if not version.passed or not version.brought:
             yield version
             continue
         # A merge on the way repeats the blob of the commit that it brought.
-        *steps, (_blob, last) = (next(same) for _blob, same in groupby(version.brought[::-1], itemgetter(0)))
+        steps = [next(same) for _blob, same in groupby(version.brought[::-1], itemgetter(0))]
+        last = steps.pop()[1] if steps[-1][0] == version.blob else None
         is_explained = version.commit.trailers != NO_TRAILERS
         for blob, commit in steps:
             yield FileVersion(
                 version.path, blob, version.commit if is_explained else commit, commit, version.since
             )
-        yield replace(version, source=last, passed=())
+        yield replace(version, source=last, brought=())
+
+
+def in_sequence(versions: Iterable[FileVersion]) -> Iterator[FileVersion]:
+    """Yield ``versions`` so that each was made from the one before.
+
+    A merge stays one version if it joins two changes of the file, or itself explains what it brings.
+    """
+    for version in versions:
+        steps = list(unmerged([version]))
+        is_whole = version.commit.trailers != NO_TRAILERS or any(step.joins_branches for step in steps)
+        yield from [version] if is_whole else steps
 
 
 def add_version(chains: dict[str, list[FileVersion]], change: FileChange, version: FileVersion) -> None:

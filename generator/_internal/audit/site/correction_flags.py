@@ -43,7 +43,7 @@ def correction_facts(village_data: VillageData, *, is_complete: bool = False) ->
             )
             flagged.append(
                 FlaggedCorrection(
-                    view.title, view.heading, view.reason, view.sums or view.rows, view.commit, flags, source
+                    view.title, view.heading, view.reason, view.rows + view.sums, view.commit, flags, source
                 )
             )
     return flagged

@@ -7,18 +7,22 @@ of a page that the publication log stores (state, totals, digests).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import field
+from dataclasses import field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
+from typing import NamedTuple
 
-from generator._internal.diff.file_diff import FileChanges
+from generator._internal.diff.file_diff import FileChanges, TableChange
 from generator._internal.diff.row_updates import are_updates, is_kept_by_row, only_adds_receipts
+from generator._internal.diff.table_diff import RowAt
 from generator._internal.diff.text_table import ZERO, CompareProblem
 from generator._internal.history.public_versions import PublicVersion, record_of
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.records.record_path import RecordPath
+
+RowPlace = tuple[str, str, int | str]
 
 
 class CorrectionKind(StrEnum):
@@ -73,6 +77,23 @@ class ShownChange:
     is_same_file: bool = False
 
 
+class Edit(NamedTuple):
+    """The ``commit`` that made one part of a correction, and its ``reason`` as written, which is not masked.
+
+    ``row`` is what ``row_place`` returns. ``column`` is "" for a row that came or went.
+    """
+
+    row: RowPlace
+    column: str
+    commit: str
+    reason: str
+
+
+def row_place(table: TableChange, kind: str, row: RowAt) -> RowPlace:
+    """Return what tells an edited row from the others of its correction; a document's facts have no lines."""
+    return table.part, kind, row.line or row.cells[0]
+
+
 @frozen
 class Correction:
     """One change of a published file: when, by which role, why, and what became of its rows.
@@ -85,7 +106,7 @@ class Correction:
     ``logged_money`` is the amount according to the log, where the rows do not give it (a list of persons,
     debts with empty balances); ``opened`` is the change of opening balances that no earlier period explains;
     both are in 元. ``commits`` are the full ids of the commits that made it, and ``roles`` theirs,
-    where ``role`` joins them.
+    where ``role`` joins them; if they are several, ``edits`` say which made what.
     """
 
     path: str
@@ -109,6 +130,40 @@ class Correction:
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
+    edits: tuple[Edit, ...] = field(default=(), repr=False)
+
+    @property
+    def is_replaced(self) -> bool:
+        """Return whether another table took the place of the one that was shown last."""
+        return any(table.is_replaced for table in self.changes.tables)
+
+    @property
+    def kind_title(self) -> str:
+        """Return what happened to the record, in a word."""
+        is_other = self.is_replaced and self.kind in (CorrectionKind.CHANGED, CorrectionKind.RESTORED)
+        return _("整份换了") if is_other else kind_titles()[self.kind]
+
+    @property
+    def is_unexplained(self) -> bool:
+        """Return whether a change of the file, or a part of it, has no reason."""
+        # What fills the place of a removed table corrects nothing: the removal needed the reason.
+        if self.shown is not None or (self.is_replaced and self.kind == CorrectionKind.RESTORED):
+            return False
+        silent = {(edit.row, edit.column) for edit in self.edits if not edit.reason}
+        return not self.reason or any(
+            (row_place(table, kind, row), column) in silent
+            for table in self.changes.tables
+            for kind, row, cells in table.entered.by_line()
+            for column in ("", *(cell.column for cell in cells))
+        )
+
+    def of_row(self, row: RowPlace) -> Correction:
+        """Return the correction with only the reasons that were given for one of its rows."""
+        edits = tuple(edit for edit in self.edits if edit.row == row)
+        reasons = dict.fromkeys(edit.reason for edit in edits if edit.reason)
+        if not edits or not all(reason in self.reason for reason in reasons):
+            return self  # what was masked in the whole stays so
+        return replace(self, reason=_("；").join(reasons), edits=edits)
 
     @property
     def is_waiting(self) -> bool:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from decimal import Decimal
 
+from generator._internal.diff.redaction import redact_text
 from generator._internal.history.corrections.aspect_changes import is_taken_off, totals_in, whole_amount
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator._internal.history.corrections.moved_money import is_sum_of_rows
@@ -26,14 +27,22 @@ def author_text(correction: Correction) -> str:
     )
 
 
-def no_reason_text(correction: Correction) -> str:
+def reason_text(correction: Correction, offices: frozenset[str]) -> str:
+    """Return why a correction was made, and that a reason is missing where one is."""
+    reason = redact_text(correction.reason, "", offices)
+    if reason and correction.is_unexplained:
+        return _("{reason}；另有改动未说明原因").format(reason=reason)
+    return reason or _no_reason_text(correction)
+
+
+def _no_reason_text(correction: Correction) -> str:
     """Return what appears in place of a reason; commits are read only for the files of records."""
     if correction.shown is not None and NEWLY in correction.shown.names:
         return _("文件没有改，是程序升级以后查得更严了")
     if correction.shown is not None and correction.shown.is_same_file:
         return _("文件没有改，是程序读出的数和原来不同")
-    if len(correction.commits) > 1:
-        return _("几次提交一起发布，至少有一次未说明原因")
+    if correction.is_replaced and correction.kind == CorrectionKind.RESTORED:
+        return _("原来的那一份已经撤下，这是另一份")
     if correction.kind == CorrectionKind.CHANGED and not (
         correction.commit or correction.shown or correction.is_waiting
     ):

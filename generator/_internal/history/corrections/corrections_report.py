@@ -24,7 +24,7 @@ def corrections_text(found: CountyCorrections) -> str:
     for number, entry in enumerate(joined_entries(found), start=1):
         lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}（{entry.kind}）"]
         lines += [
-            f"   {line}" for line in (_origin_text(entry), _reason(entry), *_timing_notes(entry), *entry.rows)
+            f"   {line}" for line in (*entry.rows, _reason(entry), _origin_text(entry), *_timing_notes(entry))
         ]
     if found.new:
         lines += ["", _new_heading(found)]
@@ -50,7 +50,15 @@ def corrections_csv(found: CountyCorrections) -> str:
         ]
     )
     for entry in worded_entries(found):
-        cells = (entry.village, entry.title, entry.day, entry.kind, entry.role, entry.reviewed, entry.reason)
+        cells = (
+            entry.village,
+            entry.title,
+            entry.day,
+            entry.kind,
+            entry.role,
+            entry.reviewed,
+            entry.reason and entry.why,
+        )
         more = (
             entry.commit,
             entry.published,
@@ -67,21 +75,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             ]
         )
     for record in found.new:
-        new_record = (
-            record.village.name,
-            record.title,
-            "",
-            "",
-            "",
-            "",
-            "",
-            "",
-            record.day.isoformat(),
-            "",
-            "",
-            record.path,
-            "",
-        )
+        new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
         rows.append([_("新公布"), "", *map(spreadsheet_text, new_record)])
     # Spreadsheets take a CSV without a byte order mark for GBK.
     return "\ufeff" + format_csv(rows, "\r\n")
@@ -93,7 +87,7 @@ def corrections_json(found: CountyCorrections) -> str:
         {
             **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
             **{"money": f"{entry.money:.2f}", "day": entry.day, "role": entry.role},
-            **{"reviewed": entry.reviewed, "reason": entry.reason, "commit": entry.commit},
+            **{"reviewed": entry.reviewed, "reason": entry.reason and entry.why, "commit": entry.commit},
             **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
             **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
             "is_published": not entry.is_waiting,
@@ -148,9 +142,7 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
         unknown = sum(map(is_money_unknown, published))
         if unknown:
             yield _("其中 {count} 处金额不明，没有算在里面").format(count=unknown)
-        unexplained = sum(
-            not (correction.correction.reason or correction.correction.shown) for correction in published
-        )
+        unexplained = sum(entry.correction.is_unexplained for entry in published)
         if unexplained:
             yield _("其中 {count} 处没有说明原因").format(count=unexplained)
     else:
@@ -188,7 +180,7 @@ def _origin_text(entry: WordedCorrection) -> str:
 
 
 def _reason(entry: WordedCorrection) -> str:
-    return _("原因：{reason}").format(reason=entry.reason or entry.no_reason)
+    return _("原因：{reason}").format(reason=entry.why)
 
 
 def _timing_notes(entry: WordedCorrection) -> Iterator[str]:

@@ -9,10 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from difflib import SequenceMatcher
+from difflib import SequenceMatcher, get_close_matches
 
 from generator._internal.diff.file_diff import FileChanges
 from generator._internal.diff.redaction import HIDDEN, without_words
+from generator._internal.diff.table_diff import CellChange, TableDiff
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.messages import _
 from generator._internal.privacy.detectors.named_facts import names_and_facts
@@ -62,14 +63,24 @@ def without_masked(corrections: Sequence[Correction]) -> tuple[Correction, ...]:
 def _masked_words(changes: FileChanges) -> Iterator[str]:
     """Yield each Chinese text that was replaced by a mask; a single character with the one before it."""
     for table in changes.tables:
-        for cell in (cell for row in table.difference.changed for cell in row.cells):
-            if not MASK.search(cell.after):
-                continue
+        for cell in _masked_cells(table.difference):
             matcher = SequenceMatcher(None, cell.before, cell.after, autojunk=False)
             for kind, start, end, new_start, new_end in matcher.get_opcodes():
                 is_masked = kind == "replace" and MASK.search(cell.after, new_start, new_end)
                 if is_masked and _WORDS.search(cell.before, start, end):
                     yield cell.before[max(0, min(start, end - 2)) : end]
+
+
+def _masked_cells(difference: TableDiff) -> Iterator[CellChange]:
+    """Yield the changes that end in a mask, also where so much changed that the row counts as another."""
+    yield from (cell for row in difference.changed for cell in row.cells if MASK.search(cell.after))
+    for row in difference.added if difference.removed else ():
+        for at, text in enumerate(row.cells):
+            if MASK.search(text):
+                for old in get_close_matches(
+                    text, {gone.cells[at] for gone in difference.removed}, cutoff=0.3
+                ):
+                    yield CellChange("", old, text)
 
 
 def _without(correction: Correction, words: Collection[str]) -> Correction:

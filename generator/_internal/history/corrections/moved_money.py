@@ -12,8 +12,8 @@ from decimal import Decimal
 
 from generator._internal.diff.file_diff import TableChange, list_total_title
 from generator._internal.diff.manual_changes import MONEY_ROLES
-from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
-from generator._internal.diff.text_table import ZERO, cell_number, is_number, normalise_number
+from generator._internal.diff.table_diff import CellChange, RowChange
+from generator._internal.diff.text_table import ZERO, are_readable, cell_number, normalise_number
 from generator._internal.formats.cells.header_names import SERIAL
 from generator._internal.formats.cells.numerals import ANY_FIGURE
 from generator._internal.formats.cells.units import amounts_in_words, money_factor
@@ -147,19 +147,11 @@ def _sums(fields: Iterable[Field]) -> dict[str, Decimal]:
     return _factors(tuple(field for field in fields if field.role != "standard"))
 
 
-def _cells(row: RowAt | RowChange, table: TableChange) -> list[CellChange]:
-    """Return the changed cells of a row; one that came or went counts from nothing."""
-    if isinstance(row, RowChange):
-        return list(row.cells)
-    return [
-        CellChange(name, "", text)
-        for name, text in zip(table.difference.columns.names, row.cells, strict=True)
-    ]
-
-
-def _largest(cells: list[CellChange], money: Mapping[str, Decimal]) -> Decimal:
+def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decimal:
     moved = (
-        money.get(cell.column, ZERO) * (cell_number(cell.after) - cell_number(cell.before)) for cell in cells
+        money.get(cell.column, ZERO) * (cell_number(cell.after) - cell_number(cell.before))
+        for cell in cells
+        if are_readable(cell.before, cell.after)
     )
     return max(map(abs, moved), default=ZERO)
 
@@ -169,7 +161,7 @@ def _manual_amount(table: TableChange) -> Decimal:
     money = _sums(fields)
     # A new row of a ledger moves its amount, not the balance beside it.
     amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or money
-    whole = (_largest(_cells(row, table), amounts) for row in (*manual.added, *manual.removed))
+    whole = (_largest(table.difference.cells_of(row), amounts) for row in (*manual.added, *manual.removed))
     # Typed openings are counted in ``Correction.opened``.
     typed = {balance.cell for balance in manual.effects if balance.is_typed}
     changed = (
@@ -207,7 +199,7 @@ def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
 def _balance_amount(table: TableChange) -> Decimal:
     """Return the largest change of a balance, as where a row went to another account."""
     money, manual = _sums(table.schema.fields), table.entered
-    whole = (_largest(_cells(row, table), money) for row in (*manual.added, *manual.removed))
+    whole = (_largest(table.difference.cells_of(row), money) for row in (*manual.added, *manual.removed))
     closings = (
         (money_factor(balance.unit) or ZERO) * abs(balance.closing - balance.opening)
         for balance in manual.effects
@@ -242,11 +234,11 @@ def _head_amount(correction: Correction, table: TableChange) -> Decimal:
 def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
     """Return whether a figure changed in a text, or money that is no plain number or has lost its column."""
     manual, columns = table.entered, table.difference.columns
-    whole = (cell for row in (*manual.added, *manual.removed) for cell in _cells(row, table))
+    whole = (cell for row in (*manual.added, *manual.removed) for cell in table.difference.cells_of(row))
     undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)
     for cell in [*_head_cells(table)] or [*undated, *(cell for row in manual.changed for cell in row.cells)]:
         if cell.column in money:
-            if not all(is_number(text) for text in (cell.before, cell.after) if text):
+            if not are_readable(cell.before, cell.after):
                 return True
         elif cell.column not in labels and _figures(cell.before) != _figures(cell.after):
             return True

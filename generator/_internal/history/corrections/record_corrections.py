@@ -18,6 +18,7 @@ from generator._internal.diff.file_diff import (
     compare_read,
     tables_by_part,
 )
+from generator._internal.diff.manual_changes import amount_changes
 from generator._internal.diff.text_table import CompareProblem
 from generator._internal.history.corrections.correction_kinds import (
     ERASED_CHANGE,
@@ -31,9 +32,9 @@ from generator._internal.history.corrections.correction_kinds import (
 )
 from generator._internal.history.corrections.followers import without_followers
 from generator._internal.history.corrections.shown_amounts import ShownAmounts
+from generator._internal.history.corrections.stated_reasons import with_commits
 from generator._internal.history.public_versions import PublicContents, PublicVersion, record_of
-from generator._internal.history.timeline import FileVersion, unmerged
-from generator._internal.messages import _
+from generator._internal.history.timeline import FileVersion, in_sequence, unmerged
 from generator._internal.model.frozen import frozen
 from generator._internal.records.record_path import RecordPath
 
@@ -100,14 +101,14 @@ def _file_corrections(
     if not file.public:
         yield from _by_commit_dates(file, file.versions, read)
         return
-    file = replace(file, versions=tuple(unmerged(file.versions)))
-    contents = PublicContents(file.versions, file.content, read, erased)
     if file.posted is not None and any(file.posted < version.since <= file.last for version in file.versions):
         # The file was posted before the log began: its corrections until then still count.
-        yield from _by_commit_dates(
-            file, file.versions[: contents.first_index_of(file.public[0].digest) + 1], read
-        )
-    yield from _by_log(file, contents, erased or {}, purges)
+        versions = tuple(in_sequence(file.versions))
+        last = PublicContents(versions, file.content, read, erased).first_index_of(file.public[0].digest)
+        yield from _by_commit_dates(file, versions[: last + 1], read)
+    file = replace(file, versions=tuple(unmerged(file.versions)))
+    contents = PublicContents(file.versions, file.content, read, erased)
+    yield from _by_log(file, contents, read, erased or {}, purges)
 
 
 def _by_commit_dates(
@@ -127,16 +128,16 @@ def _by_commit_dates(
     for version in later:
         if not version.blob:
             if existed:
-                removal = commit_correction(file, version, CorrectionKind.REMOVED, FileChanges())
+                removal = commit_correction(file, version, CorrectionKind.REMOVED, FileChanges(), read)
                 yield replace(removal, gone=_deleted_content(before, file.subject))
             existed = False
             continue
         after = tables_of_version(version, file.subject, read, before)
         changes = MISSING if after is None or before is None else compare_read(before, after, file.subject)
-        if changes or not existed:
-            yield commit_correction(
-                file, version, CorrectionKind.CHANGED if existed else CorrectionKind.RESTORED, changes
-            )
+        if not existed:
+            yield commit_correction(file, version, CorrectionKind.RESTORED, _after_removal(changes), read)
+        elif changes:
+            yield commit_correction(file, version, CorrectionKind.CHANGED, changes, read)
         existed = True
         # A version that cannot be read is skipped: the next is compared with the last readable one.
         if after is not None and (before is None or changes.unread != "after"):
@@ -144,7 +145,11 @@ def _by_commit_dates(
 
 
 def _by_log(
-    file: PublishedFile, contents: PublicContents, erased: Mapping[str, str], purges: Sequence[int]
+    file: PublishedFile,
+    contents: PublicContents,
+    read: Read,
+    erased: Mapping[str, str],
+    purges: Sequence[int],
 ) -> Iterator[Correction]:
     """Yield the differences between successive publications, explained by the commits between them.
 
@@ -185,7 +190,7 @@ def _by_log(
             if not changes and _is_erased_change(before, after, erased, purges):
                 changes = ERASED_CHANGE
         if not before.digest:
-            kind = CorrectionKind.RESTORED
+            kind, changes = CorrectionKind.RESTORED, _after_removal(changes)
         if changes or kind != CorrectionKind.CHANGED:
             versions: Sequence[FileVersion] = (
                 () if after.is_back else file.versions[index + 1 : next_index + 1]
@@ -195,7 +200,9 @@ def _by_log(
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
             day = max(after.day if after.line else after.as_of, before.day)
             bare = Correction(file.path, file.subject, day, "", "", "", "", kind, changes, max(day, since))
-            correction = with_commits(replace(bare, before=before, after=after), versions, contents)
+            versions = _without_reverted(versions, before.digest, contents) or versions
+            earlier = file.versions[1 : index + 1]
+            correction = with_commits(replace(bare, before=before, after=after), versions, read, earlier)
             since = correction.since
             is_back = after.is_back and kind in (CorrectionKind.CHANGED, CorrectionKind.MOVED)
             gone = (
@@ -243,56 +250,24 @@ def tables_of_version(
 
 
 def commit_correction(
-    file: PublishedFile, version: FileVersion, kind: CorrectionKind, changes: FileChanges
+    file: PublishedFile, version: FileVersion, kind: CorrectionKind, changes: FileChanges, read: Read
 ) -> Correction:
     """Return the ``changes`` of one version with what its commit says of them."""
-    trailers = version.trailers
-    return Correction(
-        path=file.path,
-        subject=file.subject,
-        day=version.commit.day,
-        role=version.role,
-        reason=trailers.reason or trailers.withdrawn,
-        reviewed=trailers.reviewed,
-        commit=version.commit.short,
-        kind=kind,
-        changes=changes,
-        since=version.since,
-        commits=(version.commit.id,),
+    bare = Correction(
+        file.path, file.subject, version.commit.day, "", "", "", "", kind, changes, version.since
     )
+    stated = with_commits(bare, tuple(unmerged([version])), read)
+    return replace(stated, commit=version.commit.short, commits=(version.commit.id,), claimed=None)
 
 
-def with_commits(
-    correction: Correction, versions: Sequence[FileVersion], contents: PublicContents
-) -> Correction:
-    """Return a correction with the role, reason and review that the ``versions`` which made it state.
-
-    Readers see only the sum of several commits: it has a reason, or a review, if each of them has one.
-    It names every role.
-    """
-    start = correction.before.digest if correction.before is not None else ""
-    versions = _without_reverted(versions, start, contents) or versions
-    if not versions:
-        return correction
-    commits, stated = [], []
-    for version in versions:
-        # A merge that brings several changes of the file names the commit of only the last.
-        is_whole = not version.passed or (len(versions) == 1 and contents.holds(version.passed[0], start))
-        stated.append(version.trailers if is_whole else version.commit.trailers)
-        commits += [version.commit.id, *([] if is_whole or version.source is None else [version.source.id])]
-    reasons = dict.fromkeys(trailers.reason or trailers.withdrawn for trailers in stated)
-    reviewers = dict.fromkeys(trailers.reviewed for trailers in stated)
-    roles = tuple(dict.fromkeys(version.role for version in versions))
-    return replace(
-        correction,
-        role=_("、").join(roles),
-        roles=roles,
-        reason=_("；").join(reasons) if all(reasons) else "",
-        reviewed=_("、").join(reviewers) if all(reviewers) else "",
-        commit=versions[-1].commit.short,
-        claimed=versions[-1].commit.day,
-        commits=tuple(commits),
-    )
+def _after_removal(changes: FileChanges) -> FileChanges:
+    """Return ``changes`` without the rows of a replaced table, which its removal has told and counted."""
+    for table in changes.tables:
+        if table.is_replaced:
+            manual = replace(table.entered, removed=())
+            moves = tuple(amount_changes(manual, table.difference, table.schema))
+            return replace(changes, tables=(replace(table, entered=replace(manual, moves=moves)),))
+    return changes
 
 
 def _without_reverted(

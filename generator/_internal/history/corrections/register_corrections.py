@@ -81,7 +81,9 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     for index in {index for index in indexes if index is not None}:
         matched = {n: arrivals[n] for n, other in enumerate(indexes) if other == index}
         if explaining := _explaining(entries[index], matched):
-            entries[index] = _with_explanation(entries[index], [lines[n].line for n in explaining])
+            entries[index] = _with_explanation(
+                entries[index], {arrivals[n].commit: lines[n].line for n in explaining}
+            )
             explained.update(explaining)
     declared_changes = {indexes[n] for n in explained}
     entries = [one for at, one in enumerate(entries) if at in declared_changes or not one.adds_receipts]
@@ -121,18 +123,22 @@ def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival)
 def _explaining(correction: Correction, arrivals: Mapping[int, Arrival]) -> list[int]:
     """Return the keys of those ``arrivals`` whose lines explain a correction.
 
-    Of several commits that were published at once, a line speaks of the one that it came in. It must not
-    seem to explain another, so each needs a line or a reason of its own.
+    Of several commits that were published at once, a line speaks of the one that it came in.
     """
     if len(correction.commits) < 2 and len(arrivals) == 1:
         return list(arrivals)
     own = {n: arrival.commit for n, arrival in arrivals.items() if arrival.commit in correction.commits}
     commits = set(own.values())
-    is_whole = bool(correction.reason) or commits == set(correction.commits)
-    return list(own) if is_whole and len(commits) == len(own) else []
+    is_traced = bool(correction.reason or correction.edits) or commits == set(correction.commits)
+    return list(own) if is_traced and len(commits) == len(own) else []
 
 
-def _with_explanation(correction: Correction, lines: Sequence[Publication]) -> Correction:
+def _with_explanation(correction: Correction, by_commit: Mapping[str, Publication]) -> Correction:
+    lines = list(by_commit.values())
+    notes = {commit: line.note for commit, line in by_commit.items()}
+    if len(correction.commits) == 1:
+        notes = {edit.commit: lines[0].note for edit in correction.edits}
+    edits = tuple(one._replace(reason=one.reason or notes.get(one.commit, "")) for one in correction.edits)
     reason, separator = correction.reason, _("；")
     for line in lines:
         if line.note and f"{separator}{line.note}{separator}" not in f"{separator}{reason}{separator}":
@@ -140,4 +146,4 @@ def _with_explanation(correction: Correction, lines: Sequence[Publication]) -> C
     reviewers = dict.fromkeys(line.reviewed_by for line in lines if line.reviewed_by != UNREGISTERED)
     is_reviewed = len(lines) >= len(correction.commits) and all(reviewers)
     reviewed = correction.reviewed or (_("、").join(reviewers) if is_reviewed else "")
-    return replace(correction, reason=reason, reviewed=reviewed)
+    return replace(correction, reason=reason, reviewed=reviewed, edits=edits)

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from decimal import Decimal
 
 from generator._internal.diff.compare_snapshots import redacted
-from generator._internal.diff.diff_phrases import effect_text, refusal_text
+from generator._internal.diff.diff_phrases import column_lines, effect_text, refusal_text, renumbered_lines
 from generator._internal.diff.diff_text import diff_row_lines, table_summary
 from generator._internal.diff.file_diff import effects_in
 from generator._internal.diff.redaction import redact_text
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     author_text,
-    no_reason_text,
+    reason_text,
     record_title,
     shown_lines,
 )
@@ -25,7 +25,7 @@ from generator._internal.history.corrections.moved_money import (
     is_list_rewritten,
     may_hide_money,
 )
-from generator._internal.history.corrections.record_corrections import kind_titles
+from generator._internal.history.corrections.row_sentences import row_sentences
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP
@@ -33,6 +33,7 @@ from generator._internal.privacy.detectors.detect_personal_data import office_li
 
 # The report lists this many rows of a correction; ``cunwu diff`` lists all.
 _MOST_ROWS = 30
+_WordRows = Callable[[Correction], Iterator[str]]
 
 
 @frozen
@@ -55,7 +56,7 @@ class WordedCorrection:
     path: str
     author: str = ""
     claimed: str = ""
-    no_reason: str = ""
+    why: str = ""
     is_waiting: bool = False
     has_more: bool = False
 
@@ -66,7 +67,9 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
     Corrections that changed an amount are never merged.
     """
     groups: dict[object, list[WordedCorrection]] = {}
-    for index, (located, entry) in enumerate(zip(found.corrections, worded_entries(found), strict=True)):
+    for index, (located, entry) in enumerate(
+        zip(found.corrections, worded_entries(found, _sentences), strict=True)
+    ):
         correction = located.correction
         is_shared = (
             correction.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
@@ -85,9 +88,20 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
         yield replace(first, title=_("{title} 等").format(title=first.title), rows=rows)
 
 
-def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
-    """Yield each correction in words."""
-    kinds = kind_titles()
+def _sentences(correction: Correction) -> Iterator[str]:
+    yield from row_sentences(correction, frozenset())
+    for table in correction.changes.tables:
+        yield from (*column_lines(table.difference.columns), *renumbered_lines(table.entered.renumbered))
+
+
+def _diff_lines(correction: Correction) -> Iterator[str]:
+    return (line for table in correction.changes.tables for line in diff_row_lines(table))
+
+
+def worded_entries(
+    found: CountyCorrections, word_rows: _WordRows = _diff_lines
+) -> Iterator[WordedCorrection]:
+    """Yield each correction in words; its rows are by default those of a diff, with line and key."""
     # Amounts are computed from the true cells, and words taken from the masked ones.
     masked = without_named_facts([located.correction for located in found.corrections])
     for located, correction in zip(found.corrections, masked, strict=True):
@@ -99,7 +113,7 @@ def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
         yield WordedCorrection(
             village=located.village.name,
             title=_title_of(located),
-            kind=kinds[correction.kind],
+            kind=correction.kind_title,
             money=located.money,
             is_unknown=is_money_unknown(located),
             day=correction.since.isoformat(),
@@ -109,11 +123,11 @@ def worded_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
             commit=correction.commit,
             published=located.published.isoformat() if located.published is not None else "",
             is_new=found.is_new(located),
-            rows=tuple(_rows(correction, has_more=has_more_money(located))),
+            rows=tuple(_rows(correction, word_rows, has_more=has_more_money(located))),
             path=correction.path,
             author=author_text(correction),
             claimed=correction.claimed.isoformat() if correction.claimed is not None else "",
-            no_reason=no_reason_text(correction),
+            why=reason_text(correction, offices),
             is_waiting=correction.is_waiting,
             has_more=has_more_money(located),
         )
@@ -137,7 +151,7 @@ def _title_of(located: CountyCorrection) -> str:
     return record_title(located.correction) if is_of_village else f"{subject.village} {subject.title}"
 
 
-def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
+def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> Iterator[str]:
     """Yield a sentence for each changed row, or the totals of a deleted file."""
     if is_list_rewritten(correction):
         yield _("名单只比了户数和合计，看不出各户之间挪了多少")
@@ -152,7 +166,7 @@ def _rows(correction: Correction, *, has_more: bool) -> Iterator[str]:
     for unread in (changes, redacted(correction.gone)):
         if unread.refusal is not None:
             yield _("没有比较：{reason}").format(reason=refusal_text(unread.refusal, unread.unread))
-    rows = [line for table in changes.tables for line in diff_row_lines(table)]
+    rows = list(word_rows(replace(correction, changes=changes)))
     balance_changes = effects_in(changes)
     yield from (
         redact_text(effect_text(change), "", frozenset()) for change in balance_changes if change.opening

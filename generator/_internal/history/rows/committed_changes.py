@@ -28,7 +28,7 @@ from generator._internal.history.corrections.record_corrections import (
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.logged_lines import logged_lines, served_versions
 from generator._internal.history.public_versions import PublicContents, record_of
-from generator._internal.history.timeline import Timeline, unmerged
+from generator._internal.history.timeline import Timeline, in_sequence
 from generator._internal.messages import _
 from generator._internal.records.record_path import RecordPath
 
@@ -40,13 +40,7 @@ def committed_changes(
 
     ``after`` is the first publication with that version or a later one. Raises SetupError.
     """
-    # What a merge explains as a whole is one version.
-    files = [
-        PublishedFile(
-            one.path, one, [*{v.commit.id: v for v in unmerged(timeline.of(one.path))}.values()], None
-        )
-        for one in subjects
-    ]
+    files = [PublishedFile(one.path, one, [*in_sequence(timeline.of(one.path))], None) for one in subjects]
     public, erased = served_versions(timeline.logged), erased_versions(read_erasures(config.root))
     authors = {line.number: line.by for line in logged_lines(timeline.logged)}
     with BlobReader(config.settings.content) as reader:
@@ -121,7 +115,7 @@ def _changes(file: PublishedFile, read: Read) -> Iterator[Correction]:
         if not before and _repeats_a_key(changes):
             changes = FileChanges(refusal=CompareProblem(_("有两行的编号相同")))
         if changes:
-            yield commit_correction(file, version, CorrectionKind.CHANGED, changes)
+            yield commit_correction(file, version, CorrectionKind.CHANGED, changes, read)
         if changes.refusal is None and after is not None and not isinstance(after, CompareProblem):
             before = after
 

@@ -6,10 +6,10 @@ from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
-from generator._internal.diff.file_diff import TableChange
+from generator._internal.diff.file_diff import TableChange, compare_read
 from generator._internal.diff.table_diff import CellChange, RowAt
-from generator._internal.diff.text_table import normalise_number
-from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.diff.text_table import Row, TextTable, normalise_number
+from generator._internal.history.corrections.correction_kinds import Correction, row_place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
 
@@ -71,6 +71,7 @@ class _Follower:
         # Rows of a table without a key may be equal.
         self._standing: dict[Hashable, list[RowLife]] = {}
         self._deleted: dict[Hashable, RowLife] = {}
+        self._last_tables: dict[str, TextTable] = {}
 
     def apply(self, table: TableChange, made: Correction) -> None:
         difference, renumbered = table.difference, set(table.entered.renumbered)
@@ -80,7 +81,7 @@ class _Follower:
         for row in difference.removed:
             life = self._take(table, row)
             cells = tuple(CellChange(name, cell, "") for name, cell in life.last.items())
-            life.versions.append(RowVersion("removed", cells, made))
+            life.versions.append(RowVersion("removed", cells, made.of_row(row_place(table, "removed", row))))
             self._deleted[table.part, *life.last.items()] = life
         for life, change in changed:
             self._put(life, cells_by_column(table, change.after))
@@ -88,14 +89,30 @@ class _Follower:
             typed = entered.get(change.after.line or change.after.cells[0], ())
             cells = tuple(cell for cell in change.cells if cell in typed or cell in renumbered)
             if cells:
-                life.versions.append(RowVersion("changed" if typed else "renumbered", cells, made))
+                own = made.of_row(row_place(table, "changed", change.after))
+                life.versions.append(RowVersion("changed" if typed else "renumbered", cells, own))
+        formers = self._before_removal(table, made)
         for row in difference.added:
             filled = cells_by_column(table, row)
-            restored = self._deleted.pop((table.part, *filled.items()), None)
+            restored = self._deleted.pop((table.part, *formers.get(row.cells, filled).items()), None)
             life = restored or self._begin(table, filled)
             self._put(life, filled)
             cells = tuple(CellChange(name, "", cell) for name, cell in filled.items())
-            life.versions.append(RowVersion("added", cells, made))
+            life.versions.append(RowVersion("added", cells, made.of_row(row_place(table, "added", row))))
+
+    def _before_removal(self, table: TableChange, made: Correction) -> dict[Row, dict[str, str]]:
+        """Return the former cells of the rows that changed while their whole table was gone."""
+        last = self._last_tables.get(table.part)
+        if table.after:
+            self._last_tables[table.part] = table.after
+        if last is None or table.difference.columns.before:
+            return {}
+        tables = compare_read({table.part: last}, {table.part: table.after}, made.subject).tables
+        return {
+            row.after.cells: cells_by_column(one, row.before)
+            for one in tables
+            for row in one.difference.changed
+        }
 
     def _begin(self, table: TableChange, cells: Mapping[str, str]) -> RowLife:
         self.lives.append(RowLife(table.part, table.schema, cells, cells))

@@ -142,7 +142,9 @@ def _notes(
 def _is_changed(life: RowLife, changes: dict[str, list[Correction]]) -> bool:
     """Return whether more happened to a row than that it came with its table, and was renumbered."""
     first = next(change for change in changes[life.versions[0].made.path] if change.changes.tables)
-    return any(version.made is not first and version.kind != "renumbered" for version in life.versions)
+    return any(
+        version.made.commits != first.commits and version.kind != "renumbered" for version in life.versions
+    )
 
 
 def _named(lives: Sequence[RowLife], row: Words, package: Package) -> list[RowLife]:

@@ -8,30 +8,29 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from itertools import islice
 
 from generator._internal.diff.diff_phrases import (
-    cell_text,
     column_lines,
-    counts_text,
     effect_text,
-    moves_text,
     refusal_text,
     renumbered_lines,
-    row_label,
 )
-from generator._internal.diff.file_diff import LIST_DIGEST, TableChange
+from generator._internal.diff.diff_text import edits_text
+from generator._internal.diff.file_diff import LIST_DIGEST
 from generator._internal.diff.redaction import redact_text
-from generator._internal.diff.table_diff import CellChange, RowAt, RowChange
+from generator._internal.diff.table_diff import RowChange
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.correction_phrases import (
     deleted_measure,
-    no_reason_text,
+    reason_text,
     record_title,
     shown_lines,
     withdrawn_text,
 )
 from generator._internal.history.corrections.moved_money import moved_money
-from generator._internal.history.corrections.record_corrections import Correction, kind_titles
+from generator._internal.history.corrections.record_corrections import Correction
+from generator._internal.history.corrections.row_sentences import row_sentences
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import REPLACED_VERSIONS
@@ -40,12 +39,16 @@ from generator._internal.records.record_path import parse_record_path
 from generator._internal.site.feeds.atom_feeds import feed_url
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.renderer import Renderer
-from generator._internal.site.village.correction_reasons import ACCOUNT, first_public, offices_of
+from generator._internal.site.village.correction_reasons import (
+    ACCOUNT,
+    first_public,
+    offices_of,
+    own_corrections,
+)
 from generator._internal.site.village_data import VillageData
 
 # Rows shown per correction on the record's page, and on the village's; the rest is only counted.
 _MOST_ROWS, _FIRST_ROWS = 60, 3
-_ChangedRow = tuple[int, int, RowAt | RowChange, TableChange]
 # Enough digits of a hash to distinguish versions and to find them in the publication log. Ten or more
 # would now and then read as a telephone number, and the scan for personal data would stop the publication.
 _DIGITS = 8
@@ -55,7 +58,7 @@ _DIGITS = 8
 class CorrectionView:
     """One correction: a heading, its reason, summary lines (``sums``), and the old and new values by row.
 
-    ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that no reason was stated.
+    ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that a reason is missing.
     ``source`` says how far the heading can be trusted.
     """
 
@@ -91,7 +94,7 @@ def corrections_entry(village_data: VillageData) -> Iterator[NavEntry]:
 
 def period_corrections(village_data: VillageData, path: str) -> CorrectionsView | None:
     """Return the corrections of the record at ``path``; None where there are none."""
-    corrections = village_data.corrections.of(path)
+    corrections = own_corrections(village_data, path)
     if not corrections:
         return None
     when, is_logged = first_public(village_data, path)
@@ -140,25 +143,19 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     )
     hides_cells = resource is None or resource.is_held_back
     office_phones = offices_of(village_data)
-    changed = [] if hides_cells or not most else _changed_rows(correction)
-    is_list = resource is not None and resource.item.is_private
-    rows = [
-        _row(row, order, table, office_phones, is_list=is_list) for _line, order, row, table in changed[:most]
-    ]
-    if len(changed) > most:
+    rows = [] if hides_cells else list(islice(row_sentences(correction, office_phones), most))
+    if rows and (rest := sum(len(one.entered.by_line()) for one in correction.changes.tables) - len(rows)):
+        has_page = most < _MOST_ROWS and correction in own_corrections(village_data, correction.path)
         more = (
-            _("还有 {count} 行，在这一份的网页上")
-            if most < _MOST_ROWS
-            else _("还有 {count} 行，用 cunwu diff 看全")
+            _("还有 {count} 行，在这一份的网页上") if has_page else _("还有 {count} 行，用 cunwu diff 看全")
         )
-        rows.append(more.format(count=len(changed) - most))
-    reason = redact_text(correction.reason, "", office_phones)
+        rows.append(more.format(count=rest))
     return CorrectionView(
         title=_title(village_data, correction) if resource is None else resource.title,
         url=village_data.resource_url(resource) if resource is not None else "",
         heading=_heading(correction, office_phones),
-        reason=reason or no_reason_text(correction),
-        is_unexplained=not reason and correction.shown is None,
+        reason=reason_text(correction, office_phones),
+        is_unexplained=correction.is_unexplained,
         sums=(
             *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
@@ -179,9 +176,8 @@ def _title(village_data: VillageData, correction: Correction) -> str:
 
 
 def _heading(correction: Correction, office_phones: frozenset[str]) -> str:
-    kind = kind_titles()[correction.kind]
     makers = (redact_text(role, "", office_phones) for role in correction.roles or (correction.role,))
-    phrases = [day(correction.day), _("、").join(map(translate_term, makers)), kind]
+    phrases = [day(correction.day), _("、").join(map(translate_term, makers)), correction.kind_title]
     if correction.reviewed:
         roles = redact_text(ACCOUNT.sub("", correction.reviewed), "", office_phones)
         phrases.append(_("{role}审核").format(role=translate_term(roles)))
@@ -230,9 +226,7 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
         return
     for table in correction.changes.tables:
         edits = table.entered
-        counts = counts_text(len(edits.added), len(edits.removed), len(edits.changed))
-        summary = _("；").join(phrase for phrase in (counts, moves_text(edits.moves)) if phrase)
-        if summary:
+        if summary := edits_text(table):
             yield f"{table.part} {summary}".strip()
         elif edits.effects and not edits:
             yield _("没有直接改动，余额变了")
@@ -240,36 +234,6 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
             yield redact_text(line, "", office_phones)
         for balance_change in edits.effects:
             yield effect_text(balance_change, correction.followed_by if edits else 0)
-
-
-def _changed_rows(correction: Correction) -> list[_ChangedRow]:
-    """Return the directly edited rows by table and line, tagged 0 (removed), 1 (changed) or 2 (added)."""
-    changed: list[_ChangedRow] = []
-    for table in correction.changes.tables:
-        edits = table.entered
-        rows: list[_ChangedRow] = [(row.line, 0, row, table) for row in edits.removed]
-        rows += [(change.after.line, 1, change, table) for change in edits.changed]
-        rows += [(row.line, 2, row, table) for row in edits.added]
-        changed += sorted(rows, key=lambda entry: entry[:2])
-    return changed
-
-
-def _row(
-    row: RowAt | RowChange,
-    order: int,
-    table: TableChange,
-    office_phones: frozenset[str],
-    *,
-    is_list: bool = False,
-) -> str:
-    if isinstance(row, RowAt):
-        row_text = _whole_row(row, table, office_phones)
-        return _("新增 {row}").format(row=row_text) if order else _("删去 {row}").format(row=row_text)
-    if is_list and _is_list_digest(row):
-        return _("名单里的内容改了；改的是谁，这里不写")
-    label = redact_text(row_label(row.after, table.difference, table.schema), "", office_phones)
-    cells = _("；").join(cell_text(_redacted_cell(cell, office_phones)) for cell in row.cells)
-    return _("{row}：{cells}").format(row=label, cells=cells)
 
 
 def _is_list_digest(row: RowChange) -> bool:
@@ -283,22 +247,6 @@ def _list_digests(correction: Correction) -> Iterator[str]:
         for row in filter(_is_list_digest, table.entered.changed):
             for cell in row.cells:
                 yield f"{_(LIST_DIGEST)} {cell.before[:_DIGITS]} → {cell.after[:_DIGITS]}"
-
-
-def _whole_row(row: RowAt, table: TableChange, office_phones: frozenset[str]) -> str:
-    names = table.difference.columns.names
-    location = _("第 {line} 行").format(line=row.line) if row.line else _("一条")
-    cells = (
-        f"{translate_term(name)} {redact_text(cell, name, office_phones)}"
-        for name, cell in zip(names, row.cells, strict=True)
-        if cell
-    )
-    return _("{row}：{cells}").format(row=location, cells=_("，").join(cells))
-
-
-def _redacted_cell(cell: CellChange, office_phones: frozenset[str]) -> CellChange:
-    before, after = (redact_text(text, cell.column, office_phones) for text in (cell.before, cell.after))
-    return CellChange(cell.column, before, after)
 
 
 # The file beside the page of corrections that lists every version which is no longer public.

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from generator._internal.diff.redaction import redact_text
+from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
+from generator._internal.history.corrections.correction_phrases import reason_text
 from generator._internal.model.resource import ONLINE
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.site.parts.number_text import day
@@ -30,14 +31,28 @@ def offices_of(village_data: VillageData) -> frozenset[str]:
     return office_lines([contact.phone for contact in village_data.village.contacts])
 
 
+def own_corrections(village_data: VillageData, path: str) -> tuple[Correction, ...]:
+    """Return the corrections of the table at ``path``, newest first, back to when it replaced another."""
+    entries = village_data.corrections.of(path)
+    return entries[: next((at + 1 for at, entry in enumerate(entries) if entry.is_replaced), None)]
+
+
+def _newest_explained(village_data: VillageData, path: str) -> Correction | None:
+    entries = (one for one in own_corrections(village_data, path) if one.kind != CorrectionKind.REMOVED)
+    return next((entry for entry in entries if entry.reason or entry.is_replaced), None)
+
+
 def is_newest_an_update(village_data: VillageData, path: str) -> bool:
     """Return whether the change that ``newest_reason`` tells of corrected nothing."""
-    return next((entry.is_update for entry in village_data.corrections.of(path) if entry.reason), False)
+    newest = _newest_explained(village_data, path)
+    return newest is not None and newest.is_update
 
 
 def newest_reason(village_data: VillageData, path: str) -> Iterator[tuple[str, str]]:
-    """Yield day and reason of the newest correction of the record at ``path`` that states one."""
-    for correction in village_data.corrections.of(path):
-        if correction.reason:
-            yield day(correction.day), redact_text(correction.reason, "", offices_of(village_data))
-            return
+    """Yield day and reason of the newest correction of the record at ``path`` that states one.
+
+    Why a table was removed or replaced says nothing about the one that is there now.
+    """
+    if (newest := _newest_explained(village_data, path)) is not None:
+        reason = newest.kind_title if newest.is_replaced else reason_text(newest, offices_of(village_data))
+        yield day(newest.day), reason

@@ -148,7 +148,7 @@ class UnexplainedCorrection(CorrectionFlag):
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether a file was changed without a reason."""
-        return case.correction.shown is None and not case.correction.reason
+        return case.correction.is_unexplained
 
 
 class LargeCorrection(CorrectionFlag):

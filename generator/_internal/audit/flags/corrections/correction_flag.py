@@ -57,7 +57,7 @@ class CorrectionFlag(RedFlag):
         # Only a build knows of a page's change that is not published yet.
         if not self.marks(case) or (correction.shown and correction.is_waiting) or correction.is_update:
             return False
-        if correction.reason or correction.shown:
+        if not correction.is_unexplained:
             return self.may_be_large(correction)
         return bool(moved_money(correction)) or may_hide_money(correction)
 

@@ -2,28 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.row_updates import are_updates, is_kept_by_row
-from generator._internal.diff.text_table import cell_number, is_number, normalise_number
-from generator._internal.history.corrections.correction_phrases import no_reason_text
+from generator._internal.diff.table_diff import CellChange
+from generator._internal.diff.text_table import normalise_number
+from generator._internal.history.corrections.correction_phrases import reason_text
+from generator._internal.history.corrections.row_sentences import value_text
 from generator._internal.history.rows.row_lives import RowLife, RowVersion, follow_rows, row_identity
 from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.model.resource import UNREGISTERED, UNSTATED, Resource
 from generator._internal.model.table import Table
 from generator._internal.privacy.detectors.named_facts import without_any_name
-from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.number_text import day
-from generator._internal.site.village.correction_reasons import first_public, offices_of
+from generator._internal.site.village.correction_reasons import first_public, offices_of, own_corrections
 from generator._internal.site.village_data import VillageData
 
 _FOLD = Markup('<details class="life"><summary>{}</summary><ol class="stages">{}</ol></details>')
 _STEP, _LINE = Markup("<li><b>{}</b>{}</li>"), Markup("<p>{}</p>")
-_CELL = Markup('<p class="fix">{}<br><del>{}</del> → <b>{}</b></p>')
+_CELL = Markup('<p class="fix">{} <del>{}</del> → <b>{}</b></p>')
+_FORMER = Markup('<div class="life">{}</div>')
 _DESK_ROLES = (N_("报账员"), N_("乡镇代理会计"), N_("村务监督委员会"))
 
 
@@ -31,7 +33,7 @@ def row_folds(
     village_data: VillageData, resource: Resource, table: Table, part: str = ""
 ) -> dict[int, tuple[str, Markup]]:
     """Return, by index, the mark and the fold of each row of ``table`` that changed after it was public."""
-    corrections = village_data.corrections.of(resource.path)
+    corrections = own_corrections(village_data, resource.path)
     # Across a version that cannot be compared, nobody knows which row was which.
     if not corrections or resource.item.is_private or any(one.changes.refusal for one in corrections):
         return {}
@@ -72,7 +74,14 @@ class _Fold:
         else:
             mark = ngettext("更新过 {count} 次", len(changes)).format(count=len(changes))
         first = [] if versions[0].kind == "added" else [self._first_step()]
-        return mark, _FOLD.format(_("这一条的经过"), Markup("").join((*first, *map(self._step, versions))))
+        fold = _FOLD.format(_("这一条的经过"), Markup("").join((*first, *map(self._step, versions))))
+        # An article is always open, and its former wording must not read as a rule in force.
+        return mark, fold if self._life.schema.name_of("text") else self._former_values(changes) + fold
+
+    def _former_values(self, changes: Sequence[RowVersion]) -> Markup:
+        """Return the newest correction of each cell, which shows without opening the fold."""
+        newest = {cell.column: cell for one in changes if not self._is_update(one) for cell in one.cells}
+        return _FORMER.format(Markup("").join(map(self._cell, newest.values()))) if newest else Markup()
 
     def _is_update(self, version: RowVersion) -> bool:
         return is_kept_by_row(self._resource.item) and are_updates(self._resource.item, version.cells)
@@ -101,25 +110,21 @@ class _Fold:
         kind = kinds.get(version.kind) or (_("更新") if self._is_update(version) else _("更正"))
         is_first = version is self._life.versions[0] and version.kind == "added"
         heading = self._heading(day(made.day), kind) if is_first else f"{day(made.day)} {kind}"
-        reason = redact_text(made.reason, "", offices) or no_reason_text(made)
+        reason = reason_text(made, offices)
         roles = self._roles(made.role, made.reviewed)
         commit = made.commit and f"{_('版本')} {made.commit}"
         told = _lines(_("原因：{reason}").format(reason=reason), roles, commit)
-        return _STEP.format(heading, Markup("").join(self._cells(version)) + told)
+        cells = version.cells if version.kind == "changed" else ()
+        return _STEP.format(heading, Markup("").join(map(self._cell, cells)) + told)
 
-    def _cells(self, version: RowVersion) -> Iterator[Markup]:
-        for cell in version.cells if version.kind == "changed" else ():
-            if cell.column in self._fields and self._fields[cell.column].role == "receipts":
-                yield _lines(_("票据改了"))
-            else:
-                values = (self._value(cell.column, text) for text in (cell.before, cell.after))
-                yield _CELL.format(translate_term(cell.column), *values)
+    def _cell(self, cell: CellChange) -> Markup:
+        if cell.column in self._fields and self._fields[cell.column].role == "receipts":
+            return _lines(_("票据改了"))
+        values = (self._value(cell.column, text) for text in (cell.before, cell.after))
+        return _CELL.format(translate_term(cell.column), *values)
 
     def _value(self, column: str, text: str) -> str:
-        field = self._fields.get(column)
-        if field is not None and field.unit and is_number(text):
-            return f"{format_cell(field, cell_number(text))}\N{NO-BREAK SPACE}{translate_term(field.unit)}"
-        return redact_text(text, column, offices_of(self._village_data)) or _("（空）")
+        return value_text(text, column, self._fields, offices_of(self._village_data))
 
     def _roles(self, prepared: str, reviewed: str) -> str:
         """Return only roles that the desk or the register knows: a commit may name a person or an account."""
@@ -128,7 +133,7 @@ class _Fold:
         known -= {"", UNSTATED, UNREGISTERED}
         told = []
         for text, stated in ((_("{role}编制"), prepared), (_("{role}审核"), reviewed)):
-            roles = dict.fromkeys(one.partition("（")[0] for one in stated.split("、"))
+            roles = dict.fromkeys(one.partition("（")[0] for one in stated.replace("；", "、").split("、"))
             if shown := [
                 translate_term(one) for one in roles if one in known and without_any_name(one) == one
             ]:

@@ -1,0 +1,94 @@
+"""Words each row of a correction as one sentence: 垃圾清运费：850元 → 580元."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+
+from generator._internal.diff.file_diff import LIST_DIGEST, TableChange, list_total_title
+from generator._internal.diff.redaction import redact_text
+from generator._internal.diff.table_diff import CellChange, RowAt
+from generator._internal.diff.text_table import is_number
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import Field
+
+
+def value_text(text: str, column: str, fields: Mapping[str, Field], offices: frozenset[str]) -> str:
+    """Return a cell as people say it, unless it is personal: 1,850元, but 304.50元."""
+    text, field = redact_text(text, column, offices), fields.get(column)
+    if field is None or not field.unit or not is_number(text):
+        return text or _("（空）")
+    whole, _point, decimals = f"{Decimal(text):,f}".partition(".")
+    figure = f"{whole}.{decimals}" if decimals.strip("0") else whole
+    wording = _("{figure}元") if field.unit == "元" else _("{figure}{unit}")
+    return wording.format(figure=figure, unit=translate_term(field.unit))
+
+
+def row_sentences(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
+    """Yield a sentence for each row that was edited, by table and line."""
+    wordings = {"added": _("新增 {row}"), "removed": _("删去 {row}"), "changed": "{row}"}
+    for table in correction.changes.tables:
+        rows = _RowWording(table, correction, offices)
+        for kind, row, cells in table.entered.by_line():
+            yield wordings[kind].format(row=rows.sentence(row, cells))
+
+
+class _RowWording:
+    def __init__(self, table: TableChange, correction: Correction, offices: frozenset[str]) -> None:
+        self._table, self._offices = table, offices
+        self._fields = {field.name: field for field in table.schema.fields}
+        self._is_head = not (table.part or table.schema.fields) and bool(table.difference.key)
+        if self._is_head and (item := correction.subject.item) is not None:
+            self._fields = {
+                name: one for one in item.schema.fields for name in (one.name, list_total_title(one.name))
+            }
+        places = [at for at, name in enumerate(table.after.columns) if name == table.name_column]
+        self._names = Counter(row[at] for at in places for row in table.after.rows())
+
+    def sentence(self, row: RowAt, changed: Sequence[CellChange]) -> str:
+        table = self._table
+        if self._is_head:
+            name = row.cells[0]
+            if name in (LIST_DIGEST, _(LIST_DIGEST)):
+                return _("名单里的内容改了；改的是谁，这里不写")
+            values = self._values(name, *(cell.before for cell in changed), row.cells[-1])
+            return _("{row}：{cells}").format(row=self._heading(name), cells=values)
+        in_name = (table.name_column, *table.difference.key)
+        filled = [cell for cell in table.difference.cells_of(row) if cell.column not in in_name]
+        if not changed:
+            parts = [f"{self._heading(one.column)} {self._values(one.column, one.after)}" for one in filled]
+        elif len(changed) == 1 and [changed[0].column] == self._amounts(filled):
+            parts = [self._values(one.column, one.before, one.after) for one in changed]
+        else:
+            parts = [
+                f"{self._heading(one.column)} {self._values(one.column, one.before, one.after)}"
+                for one in changed
+            ]
+        return _("{row}：{cells}").format(row=self._name(row), cells=_("，").join(parts))
+
+    def _amounts(self, cells: Sequence[CellChange]) -> list[str]:
+        """Return the columns of a row's figures; a balance counts only where it stands alone."""
+        fields = [field for cell in cells if (field := self._fields.get(cell.column)) and field.unit]
+        return [field.name for field in fields if field.role != "balance" or len(fields) == 1]
+
+    def _name(self, row: RowAt) -> str:
+        """Return what a row is about, with its key where that alone does not say which it is."""
+        table, difference = self._table, self._table.difference
+        name = table.name_of(row)
+        parts = [self._heading(table.part), redact_text(name, table.name_column, self._offices)]
+        if not name or self._names[name] > 1 or row.hidden:
+            key = zip(difference.key, difference.key_of(row), strict=True)
+            parts += (
+                f"{self._heading(one)} {self._values(one, cell)}"
+                for one, cell in key
+                if one != table.name_column
+            )
+        return " ".join(filter(None, parts)) or _("第 {line} 行").format(line=row.line)
+
+    def _heading(self, column: str) -> str:
+        return column and translate_term(redact_text(column, "", self._offices))
+
+    def _values(self, column: str, *texts: str) -> str:
+        return " → ".join(value_text(text, column, self._fields, self._offices) for text in texts)

@@ -1,0 +1,155 @@
+"""Gives a correction the reasons, roles and reviews of the commits that made it.
+
+Readers see only the sum of the commits between two publications. Each cell of that sum is traced to the
+commit that wrote it, so a resave, or a slip that left no trace, needs no reason.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.diff.file_diff import (
+    MISSING,
+    FileChanges,
+    TableChange,
+    Tables,
+    compare_read,
+    tables_by_part,
+)
+from generator._internal.diff.manual_changes import with_typed_openings
+from generator._internal.diff.table_diff import CellChange
+from generator._internal.diff.text_table import CompareProblem, are_readable, normalise_number
+from generator._internal.history.corrections.correction_kinds import (
+    Correction,
+    CorrectionKind,
+    Edit,
+    RowPlace,
+    row_place,
+)
+from generator._internal.history.timeline import FileVersion
+from generator._internal.messages import _
+from generator._internal.records.record_path import RecordPath
+
+Read = Callable[[str], bytes | None]
+
+
+class _Cell(NamedTuple):
+    """A value that was written. Its row goes by its ``name``, since lines and numbers differ by branch."""
+
+    part: str
+    name: str
+    column: str
+    value: str
+
+
+_Writers = dict[_Cell, FileVersion]
+# Stands for a change that has no cell, and so has a part in any correction.
+_WHOLE = _Cell("", "", "", "")
+
+
+def with_commits(
+    correction: Correction, versions: Sequence[FileVersion], read: Read, earlier: Sequence[FileVersion] = ()
+) -> Correction:
+    """Return a correction with what those of the ``versions`` state that have a part in it.
+
+    It is reviewed only if each of them is. A merge may bring what one of the ``earlier`` versions wrote.
+    """
+    if not versions:
+        return correction
+    if correction.kind == CorrectionKind.REMOVED:
+        versions = versions[-1:]
+    elif len(versions) > 1 or versions[0].joins_branches:
+        edits, makers = _traced(correction, versions, read, earlier)
+        correction, versions = replace(correction, edits=edits), makers or versions
+    reviewers = dict.fromkeys(version.trailers.reviewed for version in versions)
+    roles = tuple(dict.fromkeys(version.role for version in versions))
+    return replace(
+        correction,
+        role=_("、").join(roles),
+        roles=roles,
+        reason=_("；").join(dict.fromkeys(version.reason for version in versions if version.reason)),
+        reviewed=_("、").join(reviewers) if all(reviewers) else "",
+        commit=versions[-1].commit.short,
+        claimed=versions[-1].commit.day,
+        commits=tuple(dict.fromkeys(version.commit.id for version in versions)),
+    )
+
+
+def _traced(
+    correction: Correction, versions: Sequence[FileVersion], read: Read, earlier: Sequence[FileVersion]
+) -> tuple[tuple[Edit, ...], list[FileVersion]]:
+    """Return who wrote each cell of a correction, and the versions that have a part in it."""
+    merge = next((version for version in reversed(versions) if version.joins_branches), None)
+    writers, touched = _writers(versions, correction.subject, read)
+    known = _writers(earlier, correction.subject, read)[0] | writers if merge else writers
+    # A later commit may have given the row another name.
+    by_value = {cell._replace(name=""): version for cell, version in writers.items()}
+    edits, places, makers = [], {_WHOLE}, set()
+    for row, column, cell, _mended in _written(correction.changes):
+        places.add(cell._replace(value=""))
+        if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
+            edits.append(Edit(row, column, version.commit.id, version.reason))
+            makers.add(version)
+    makers |= {version for version, place in touched if place in places}
+    return tuple(edits), [version for version in (*earlier, *versions) if edits and version in makers]
+
+
+def _writers(
+    versions: Sequence[FileVersion], subject: RecordPath, read: Read
+) -> tuple[_Writers, list[tuple[FileVersion, _Cell]]]:
+    """Return who wrote each value, and each version with the cells in which it wrote a new one.
+
+    Who makes a cell or a file readable again only finishes the change that broke it.
+    """
+    writers: _Writers = {}
+    touched = []
+    before: Tables = {}
+    unfinished = None
+    for version in (one for one in versions if not one.joins_branches):
+        name = f"{(version.source or version.commit).id}^:{version.path}"
+        parent = tables_by_part(read(name) if name.isprintable() else None, subject)
+        if parent and not isinstance(parent, CompareProblem) and not unfinished:
+            before = parent
+        after = tables_by_part(read(version.blob) if version.blob else None, subject)
+        changes = compare_read(before, after, subject) if after else MISSING
+        maker = unfinished if unfinished and unfinished.reason and not version.reason else version
+        cells = list(_written(changes))
+        for _row, _column, cell, mended in cells:
+            if cell not in writers:
+                touched.append((version, cell._replace(value="")))
+            rivals = (writers.get(cell), version, mended and writers.get(mended))
+            writers[cell] = next((one for one in rivals if one and one.reason), maker)
+        if (version.reason and not cells) or any(one.difference.columns.removed for one in changes.tables):
+            touched.append((version, _WHOLE))
+        unfinished = maker if changes.refusal else None
+    return writers, touched
+
+
+def _written(changes: FileChanges) -> Iterator[tuple[RowPlace, str, _Cell, _Cell | None]]:
+    """Yield row and column of each value that was entered, with the unreadable one that it replaced."""
+    for table in changes.tables:
+        schema, difference = table.schema, table.difference
+        openings = {effect.series for effect in table.entered.effects if effect.opening}
+        following = {*difference.key, schema.name_of("balance"), schema.name_of("voucher")}
+        for kind, row, changed in with_typed_openings(table.entered, difference, openings).by_line():
+            place, name = row_place(table, kind, row), table.name_of(row) or " ".join(difference.key_of(row))
+            if kind == "removed":
+                yield place, "", _Cell(table.part, name, "", ""), None
+                continue
+            for cell in changed or (one for one in difference.cells_of(row) if one.column not in following):
+                written = _Cell(table.part, name, cell.column, normalise_number(cell.after))
+                mended = None if _was_readable(cell, table) else written._replace(value=cell.before)
+                yield place, cell.column if changed else "", written, mended
+
+
+def _was_readable(cell: CellChange, table: TableChange) -> bool:
+    field = next((one for one in table.schema.fields if one.name == cell.column), None)
+    if field is not None and field.type == "date":
+        try:
+            date.fromisoformat(cell.before)
+        except ValueError:
+            return False
+    return field is None or not field.is_numeric or are_readable(cell.before)

@@ -1,0 +1,135 @@
+"""A reason stays with its change, whichever way the commits reach the published branch."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from generator.api import open_county
+from tests.support.pages.corrections import words
+from tests.support.pages.public_corrections import SEPTEMBER, Public
+
+HEAD, DAY = "日期,摘要,收入,支出\n", "2026-10-11"
+BOOK = (
+    f"{HEAD}2026-09-01,上月结转,52000,\n2026-09-05,清运费,,850\n"
+    "2026-09-08,承包费,7000,\n2026-09-20,修渠,,3200\n"
+)
+
+
+class Edited(Public):
+    def put(self, *_rows: str) -> None:
+        self.county.put("finance/2026-09.csv", BOOK)
+
+    def edit(self, old: str, new: str, reason: str = "") -> None:
+        self.county.put(
+            "finance/2026-09.csv", (self.county.root / SEPTEMBER).read_text("utf-8").replace(old, new)
+        )
+        self.records.commit(DAY, f"改\n\n更正原因: {reason}")
+
+    def git(self, *commands: str) -> None:
+        for command in commands:
+            self.records.git(*command.split(), day=DAY)
+
+    def reasons(self) -> list[tuple[set[str], bool]]:
+        self.publish(DAY)
+        return [(set(one.reason.split("；")), one.is_unexplained) for one in self.entries()]
+
+    def logged(self, row: str) -> list[tuple[str, str]]:
+        (found,) = open_county(self.county.root).log("柳河村", row)
+        return [(one["kind"], one["reason"]) for one in found["versions"][1:]]
+
+    def remove(self) -> None:
+        (self.county.root / SEPTEMBER).unlink()
+        self.records.commit(DAY, "更正原因: 放错了")
+        self.publish(DAY)
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Edited:
+    county = Edited(tmp_path / "county")
+    county.records.commit("2026-10-09")
+    return county
+
+
+@pytest.mark.parametrize("is_published_between", [False, True])
+@pytest.mark.parametrize(
+    "commands",
+    [
+        ("switch main", "merge --no-edit side"),
+        ("merge --no-edit main",),
+        ("merge --no-edit main", "switch main", "merge --no-ff --no-edit side"),
+        ("switch main", "merge --squash side", "commit --no-edit"),
+        ("rebase main",),
+    ],
+    ids=["merge", "pull", "pull and merge", "squash", "rebase"],
+)
+def test_two_clerks_keep_their_reasons(county: Edited, commands: tuple[str, ...], is_published_between: bool):
+    county.git("branch side")
+    county.edit("850", "580", "抄反了")
+    if is_published_between:
+        county.publish(DAY)
+        county.records.commit(DAY)
+    county.git("switch side")
+    county.edit("3200", "2300", "多记了")
+    county.git(*commands)
+
+    reasons = [{"多记了"}, {"抄反了"}] if is_published_between else [{"抄反了", "多记了"}]
+    assert county.reasons() == [(one, False) for one in reasons]
+    assert county.logged("清运费") == [("changed", "抄反了")]
+    assert county.logged("修渠") == [("changed", "多记了")]
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        [("3200", "32OO"), ("850", "580", "抄反了"), ("32OO", "3200")],
+        [("850", "58O", "抄反了"), ("58O", "580")],
+        [("850", '"580', "抄反了"), ('"', "")],
+        [("850", "5800"), ("5800", "580", "抄反了")],
+        [("850", "580", "抄反了"), ("\n", "\r\n")],
+        [("3200", "2300", "多记了"), ("850", "580", "抄反了"), ("2300", "3200")],
+    ],
+    ids=["slip elsewhere", "slip in it", "broken file", "overwritten", "resave", "undone"],
+)
+def test_what_left_no_trace_needs_no_reason(county: Edited, edits: list[tuple[str, ...]]):
+    for edit in edits:
+        county.edit(*edit)
+
+    assert county.reasons() == [({"抄反了"}, False)]
+
+
+@pytest.mark.parametrize("edit", [("3200", "580"), ("52000", "42000"), ("2026-09-08,承包费,7000,\n", "")])
+def test_a_reason_does_not_cover_another_change(county: Edited, edit: tuple[str, str]):
+    county.edit(*edit)
+    county.edit("850", "580", "抄反了")
+
+    assert county.reasons() == [({"抄反了"}, True)]
+
+
+def test_the_right_ledger_says_nothing_of_the_misfiled_one_before_it(county: Edited):
+    county.remove()
+    county.county.put("finance/2026-09.csv", f"{HEAD}2026-09-01,上月结转,9000,\n2026-09-12,工资,,2400\n")
+    county.records.commit(DAY)
+
+    assert county.reasons() == [({""}, False), ({"放错了"}, False)]
+    page = words(county.content())
+    assert "整份换了" in page and "放错了" not in page and "清运费" not in page
+
+
+def test_a_row_that_changed_while_its_table_was_gone_is_the_same_row(county: Edited):
+    county.remove()
+    county.put()
+    county.edit("850", "580", "抄反了")
+    county.publish(DAY)
+
+    assert "清运费：850元 → 580元 原因：抄反了" in county.list()
+    assert county.logged("清运费") == [("removed", "放错了"), ("added", "抄反了")]
+
+
+def test_a_name_that_was_masked_stays_so_though_its_row_counts_as_another(county: Edited):
+    for old, new in (("清运费", "慰问张建国"), ("05,慰问张建国,,850", "06,慰问张某,,580")):
+        county.edit(old, new)
+        county.publish(DAY)
+
+    assert "慰问张某" in county.list() and "建国" not in county.list()
