@@ -71,7 +71,11 @@ def check_tables(package: Package, config: CountyConfig, as_of: date) -> Package
 
 def check_village(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
     """Fill in the derived cells of ``package`` and check it as of ``as_of``."""
-    package = check_tables(package, config, as_of)
+    return with_obligations(check_tables(package, config, as_of), config, as_of)
+
+
+def with_obligations(package: Package, config: CountyConfig, as_of: date) -> CheckedVillage:
+    """Return a village whose tables are checked, with its reminders and its calendar."""
     books = Books(package, config, as_of)
     reminders = _by_path(
         (

@@ -71,6 +71,8 @@ class Resource:
     # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
     # them in that place, so that waiving a warning corrects no record.
     waived: tuple[tuple[int, Finding], ...] = ()
+    # Whether an opening that the file leaves out was taken from the period before.
+    continues: bool = False
     # Set only where an error makes it matter: the site has shown this table.
     was_shown: bool = False
     # The findings of a newer file that an error stops. All other fields are then of the version last shown.

@@ -32,6 +32,8 @@ CARRIES = "carries"
 WHOLE = "whole"
 # The aspect of a table that is held back only by checks that version 0.1 did not make.
 NEWLY = "newly"
+# The aspect of a record whose file an error stops, so that the page shows the version before it.
+WAITS = "waits"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7

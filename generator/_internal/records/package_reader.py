@@ -6,8 +6,9 @@ The register is the village's publications.csv. A commitment is the salted hash 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
 from generator._internal.messages import _
@@ -69,7 +70,7 @@ class PackageReader:
             else:
                 resources.append(resource)
         resources = self._with_commitments(village, resources, listing.commitments, findings)
-        resources = self._as_shown(resources, listing)
+        resources = self._as_shown(resources, listing.files)
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
         resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
@@ -106,15 +107,22 @@ class PackageReader:
         found = [self._read_resource(village, file) for file in listing.files if file.is_private]
         lists = [resource for resource in found if isinstance(resource, Resource)]
         return self._as_shown(
-            self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing
+            self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing.files
         )
 
-    def _as_shown(self, resources: list[Resource], listing: VillageFiles) -> list[Resource]:
+    def read_version(self, resource: Resource, content: bytes) -> Resource:
+        """Return a public record as it reads with other bytes."""
+        name = resource.path.rpartition("/")[2]
+        file = SourceFile("", resource.path, resource.item.name, name, is_private=False).holding(content)
+        version = cast("Resource", self._read_resource(resource.village, file))
+        return self._as_shown([version], [file])[0]
+
+    def _as_shown(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
         """Return ``resources``, each table that was published before it raised a question as it was then."""
         for index, one in enumerate(resources):
             if not one.is_held_back or one.item.is_document or not (one.commitment or one in self._shown):
                 continue
-            content = next(_content(file) for file in listing.files if file.display_path == one.path)
+            content = next(_content(file) for file in files if file.display_path == one.path)
             found = read_as_shown(content, one.path, self._readers_of(one.item)[0], one.village)
             # The log knows a list by its commitment, which says what was displayed.
             if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):

@@ -27,6 +27,8 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
 
 
 def _continued(ledger: Resource, before: Resource) -> Resource:
+    # A ledger is named anew when another version takes the place of the one before it.
+    ledger = replace(ledger, findings=tuple(one for one in ledger.findings if one.code != "book-unnamed"))
     table, by = ledger.table, ledger.item.schema.rows.accounts or ()
     unnamed = [name for name in by if name in table.unstated]
     if not unnamed or not set(by) <= before.table.values.keys():

@@ -12,6 +12,7 @@ from typing import Generic, TypeVar
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.books.parties import party_findings
 from generator._internal.checks.check_village import check_village
+from generator._internal.checks.kept_versions import check_as_shown
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.checks.succession import succession_findings, successions
@@ -169,7 +170,7 @@ def _village_findings(worker: CheckWorker, village: Village) -> tuple[FindingSto
     with use_language(worker.language):
         listing = list_files(village, worker.config)
         package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
-        checked_village = check_village(package, worker.config, worker.as_of)
+        checked_village = check_as_shown(package, worker.config, worker.as_of)
         rows = sum(
             len(resource.table) + sum(map(len, resource.parts.values()))
             for resource in checked_village.package.resources

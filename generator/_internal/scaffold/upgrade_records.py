@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
-from generator._internal.checks.check_village import check_tables
+from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.history.corrections.aspect_changes import totals_in
@@ -164,6 +164,6 @@ def _checked(
         for file in listing.files
     )
     package = worker.package_reader.read_package(village, replace(listing, files=files))
-    resources = check_tables(package, worker.config, worker.as_of).resources
+    resources = tables_as_shown(package, worker.config, worker.as_of).resources
     clear_balance_cache()
     return resources

@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import field, replace
 from datetime import date, timedelta
+from functools import partial
 from hashlib import sha256
 from typing import Any, TypeVar, TypeVarTuple
 
 from generator._internal.checks.bank_marks.standing_marks import Reconciled, reconciled_pages
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.obligations import Obligation
-from generator._internal.checks.check_village import CheckedVillage, check_village
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.kept_versions import check_as_shown
+from generator._internal.checks.receipt_checks import check_receipts
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.redaction import without_names
 from generator._internal.git.queries import NO_VERSIONS, LastCommits
+from generator._internal.history.corrections.followed_balances import followed_balances
 from generator._internal.history.corrections.masked_corrections import without_named_facts
 from generator._internal.history.corrections.published_corrections import read_corrections, read_histories
 from generator._internal.history.corrections.record_corrections import (
@@ -24,6 +28,7 @@ from generator._internal.history.corrections.record_corrections import (
 )
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.corrections.shown_corrections import with_shown
+from generator._internal.history.kept_commits import until_shown
 from generator._internal.history.timeline import NO_TIMELINE, Timeline, VillageHistory
 from generator._internal.history.unfinished_tables import unfinished_tables
 from generator._internal.messages.translate import current_language
@@ -38,6 +43,7 @@ from generator._internal.model.table import Table
 from generator._internal.model.village import NO_SUPERIORS, Superiors, Village
 from generator._internal.privacy.detectors.named_facts import masked_text, without_any_name
 from generator._internal.privacy.redact.mask_records import masked_village
+from generator._internal.records.receipt_store import look_up, store_of
 from generator._internal.site.guides.guides_in_force import GuideInForce, guides_in_force
 from generator._internal.site.ledger_summary import LedgerSummary, covered_until, is_money_table, summarise
 from generator._internal.site.public_table import Totals, public_table, totals_of_closed
@@ -87,6 +93,8 @@ class VillageData:
     awaited: set[date] = field(default_factory=set, repr=False, compare=False)
     # The paths of the tables that were handed in before their period was over.
     unfinished: frozenset[str] = frozenset()
+    # By path, the earlier record with whose correction a published balance has moved.
+    followed: Mapping[str, Resource] = field(default_factory=dict)
 
     def has_come(self, day: date) -> bool:
         """Return whether it is ``day`` or later. Pages ask here, so that they are built again on that day."""
@@ -241,6 +249,7 @@ def village_data(
         things=Things(resources, tables),
         reconciled=reconciled,
         unfinished=unfinished_tables(checked_village.package, *history),
+        followed=followed_balances(checked_village.package, corrections.entries, timeline.logged),
         guides=guides_in_force(config, checked_village.package.village.kind, checked_village.as_of),
         corrections=_for_readers(corrections, checked_village.package, config),
     )
@@ -264,7 +273,7 @@ def check_with_corrections(
     package: Package, config: CountyConfig, as_of: date, timeline: Timeline
 ) -> tuple[CheckedVillage, CorrectionHistory]:
     """Return a village checked, and the changes of its files since their publication; nothing is masked."""
-    checked_village = check_village(package, config, as_of)
+    checked_village = check_as_shown(package, config, as_of)
     return checked_village, read_corrections(checked_village, timeline, config)
 
 
@@ -287,6 +296,11 @@ def load_village(
     package, stored = records
     versions, timeline = history
     checked_village, corrections = checked or check_with_corrections(package, config, as_of, timeline)
+    if kept := [one for one in checked_village.package.resources if one.waiting]:
+        versions, timeline = until_shown(history, kept)
+        stored = check_receipts(checked_village.package, config, partial(look_up, store_of(config.settings)))[
+            1
+        ]
     today = None if today == as_of or config.settings.is_demo else today
     if today is not None:
         obligations = tuple(

@@ -22,7 +22,8 @@ from generator._internal.audit.flags.find_flags import (
 )
 from generator._internal.audit.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
-from generator._internal.checks.check_village import CheckedVillage, check_tables
+from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.history.corrections.correction_kinds import CorrectionHistory
@@ -50,7 +51,7 @@ def read_books(
     """Return a village's checked records with their corrections."""
     package, _stored = read_with_receipts(reader, village, config)
     # No red flag reads the reminders, the calendar or its findings.
-    checked = CheckedVillage(check_tables(package, config, as_of), (), as_of, None)
+    checked = CheckedVillage(tables_as_shown(package, config, as_of), (), as_of, None)
     clear_balance_cache()
     return corrected_books(checked, read_corrections(checked, timeline, config), timeline, config)
 

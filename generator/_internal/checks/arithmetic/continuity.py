@@ -138,7 +138,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                     stopped.add(table.path)
                 facts = {"carried": money(flow.opening + difference), "difference": money(abs(difference))}
                 code = "opening-behind" if follows else "continuity"
-                yield _opening_finding(code, table, flow, last_closing, **facts)
+                yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
         valid_tables = [table for table in readable if table.path not in stopped]
         is_period_valid = len(valid_tables) == len(tables)
         yield from _new_accounts(valid_tables, closings, balances_known=balances_known, before=before)

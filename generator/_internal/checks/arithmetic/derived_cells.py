@@ -163,6 +163,9 @@ def _complete_item(
             start = openings if completed.table.is_completed else {}
             carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
             completed = replace(completed, carries=carries)
+        first = _derived_fields(resource.item)[0].name
+        if openings and amounts.get((first, 0)) is not None and resource.table.column(first)[0] is None:
+            completed = replace(completed, continues=True)
         yield completed, amounts, is_reliable and _has_readable_numbers(completed)
 
 

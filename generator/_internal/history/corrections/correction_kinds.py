@@ -164,6 +164,8 @@ class Correction:
         if not edits or not all(reason in self.reason for reason in reasons):
             return self  # what was masked in the whole stays so
         return replace(self, reason=_("；").join(reasons), edits=edits)
+    # The later periods whose written opening followed it: path, and line of the log.
+    followers: tuple[tuple[str, float], ...] = ()
 
     @property
     def is_waiting(self) -> bool:

@@ -13,6 +13,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator._internal.checks.check_village import CheckedVillage
+from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.text_table import ZERO
 from generator._internal.history.corrections.correction_kinds import CorrectionHistory
@@ -104,7 +105,7 @@ def read_county_corrections(
     timelines = with_log(
         timeline.split_by_folder([village.folder for village in villages], display_path), config
     )
-    reader = PackageReader(config, reads_tables=False)
+    reader, whole_reader = PackageReader(config, reads_tables=False), PackageReader(config)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
     for village in villages:
@@ -113,9 +114,12 @@ def read_county_corrections(
             _with_inherited_files(timelines[village.folder], timeline),
         )
         unchecked = CheckedVillage(package, (), as_of, None)
-        found = with_shown(
-            read_corrections(unchecked, village_timeline, config), village_timeline.logged, unchecked, config
-        )
+        of_files = read_corrections(unchecked, village_timeline, config)
+        if of_files.has_undated:
+            # A change that an error stops will not be published, and corrects nothing.
+            shown = tables_as_shown(whole_reader.read_package(village), config, as_of)
+            of_files = read_corrections(replace(unchecked, package=shown), village_timeline, config)
+        found = with_shown(of_files, village_timeline.logged, unchecked, config)
         published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
         for correction in _without_rolled_back(entries):

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
+from itertools import accumulate, groupby
+from math import inf
+from operator import attrgetter
+from typing import NamedTuple
 
-from generator._internal.diff.file_diff import count_followers, effects_in, is_entered
+from generator._internal.diff.balance_changes import BalanceChange
+from generator._internal.diff.file_diff import effects_in, is_entered
 from generator._internal.diff.manual_changes import with_typed_openings
 from generator._internal.diff.text_table import ZERO
 from generator._internal.formats.cells.units import money_factor
@@ -14,67 +21,108 @@ from generator._internal.history.corrections.correction_kinds import Correction,
 from generator._internal.model.period import read_stem
 
 
+class _Move(NamedTuple):
+    """By how much the correction number ``cause`` moved a closing balance, beyond what it only carried on."""
+
+    when: tuple[float, date]
+    cause: int
+    amount: Decimal
+    # Its publication; before the log, its commit.
+    origin: float | str
+
+
+def line_of(correction: Correction) -> float:
+    """Return the line of the log that published a correction: 0 before the log, infinity for the next."""
+    return 0 if correction.after is None else correction.after.line or inf
+
+
 def without_followers(corrections: Iterable[Correction]) -> tuple[Correction, ...]:
-    """Return ``corrections`` by day, newest first, without the periods that only carry on a balance."""
-    found = list(corrections)
-    groups: dict[tuple[str, str, str], list[Correction]] = {}
-    for correction in found:
-        groups.setdefault(_group(correction), []).append(correction)
-    kept = [correction for group in groups.values() for correction in _first_of_series(group)]
-    order = {(correction.path, _group(correction)): at for at, correction in enumerate(found)}
-    kept.sort(key=lambda correction: (correction.path, order[correction.path, _group(correction)]))
-    # The sort is stable: of one file the newest stays first, even where a clock was wrong.
+    """Return ``corrections`` by day, newest first, without the periods that only carry on a balance.
+
+    Those of one file must come newest first.
+    """
+    books: dict[tuple[str, str], list[Correction]] = {}
+    for correction in corrections:
+        subject = correction.subject
+        slug = read_stem(subject.stem)[1] if subject.item is not None else correction.path
+        books.setdefault((subject.name, slug), []).append(correction)
+    kept = [one for book in books.values() for one in reversed(_causes(book[::-1]))]
+    # Sorting is stable: of one file the newest stays first, even where a clock was wrong.
+    kept.sort(key=lambda correction: correction.path)
     return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
 
 
-def _group(correction: Correction) -> tuple[str, str, str]:
-    """Return a key shared by files of which one may carry on another's balance."""
-    subject = correction.subject
-    slug = read_stem(subject.stem)[1] if subject.item is not None else correction.path
-    # What one publication changed belongs together, in however many commits it was made.
-    origin = str(correction.after.line) if correction.after is not None else correction.commit
-    return origin, subject.name, slug
+def _causes(corrections: Iterable[Correction]) -> list[Correction]:
+    """Return those corrections of one item that did not merely follow, each with its followers.
+
+    An opening has followed if it moved as far as earlier periods had by then, in whichever publication.
+    """
+    causes: list[Correction] = []
+    moves: defaultdict[str, list[_Move]] = defaultdict(list)
+    by_period = attrgetter("subject.stem")
+    for _stem, of_period in groupby(sorted(corrections, key=by_period), by_period):
+        unused = defaultdict(list, {series: sorted(earlier) for series, earlier in moves.items()})
+        for correction in of_period:
+            when, effects = (line_of(correction), correction.since), effects_in(correction.changes)
+            own = _Move(when, len(causes), ZERO, line_of(correction) or correction.commit)
+            taken = [_take_moves(unused[one.series], own._replace(amount=one.opening)) for one in effects]
+            carried = [sum((move.amount for move in run), ZERO) for run in taken]
+            explained = _with_own_openings(correction, zip(effects, carried, strict=True))
+            follows = _only_follows(explained)
+            for index in {move.cause for run in taken for move in run}:
+                cause = causes[index]
+                followers = (*cause.followers, (correction.path, when[0]))
+                causes[index] = replace(cause, followers=followers, followed_by=cause.followed_by + follows)
+            if follows:
+                continue
+            for effect, amount in zip(effects, carried, strict=True):
+                if effect.closing != amount:
+                    moves[effect.series].append(own._replace(amount=effect.closing - amount))
+            causes.append(explained)
+    return causes
 
 
-def _first_of_series(group: list[Correction]) -> Iterator[Correction]:
-    group.sort(key=lambda correction: correction.subject.stem)
-    group = list(_with_opening_changes(group))
-    counts = count_followers([correction.changes for correction in group])
-    covered_until = -1
-    for position, (correction, count) in enumerate(zip(group, counts, strict=True)):
-        balances = effects_in(correction.changes)
-        is_carried = (
-            position and balances and not correction.opened and all(e.opening == e.closing for e in balances)
-        )
-        follows = position <= covered_until or (
-            is_carried and correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
-        )
-        if is_entered(correction.changes) or not follows:
-            yield replace(correction, followed_by=count)
-        covered_until = max(covered_until, position + count)
+def _take_moves(unused: list[_Move], opening: _Move) -> list[_Move]:
+    """Remove and return the successive moves that add up to ``opening``; or else those published with it."""
+    earlier = [move for move in unused if opening.amount and move.when <= opening.when]
+    taken = [move for move in earlier if move.origin == opening.origin]
+    for start in range(len(earlier)):
+        sums = list(accumulate(move.amount for move in earlier[start:]))
+        if opening.amount in sums:
+            taken = earlier[start : start + sums.index(opening.amount) + 1]
+            break
+    for move in taken:
+        unused.remove(move)
+    return taken
 
 
-def _with_opening_changes(periods: Iterable[Correction]) -> Iterator[Correction]:
-    """Yield each period's correction with how far its openings moved beyond what the earlier ones explain."""
-    carried: dict[str, Decimal] = {}
-    for correction in periods:
-        unexplained = into_new_series = out_of_old_series = ZERO
-        typed = set()
-        for balance in effects_in(correction.changes):
-            earlier = carried.get(balance.series, ZERO)
-            if balance.opening:
-                moved = (money_factor(balance.unit) or ZERO) * abs(balance.opening - earlier)
-                unexplained += moved
-                typed |= set() if earlier or balance.is_new else {balance.series}
-                into_new_series += moved if balance.is_new else ZERO
-                out_of_old_series += moved if balance.is_gone else ZERO
-            carried[balance.series] = balance.closing + (ZERO if balance.opening else earlier)
-        tables = tuple(
-            replace(table, entered=with_typed_openings(table.entered, table.difference, typed))
-            for table in correction.changes.tables
-        )
-        changes = replace(correction.changes, tables=tables)
-        # What left one series for a new one, as where an account is renamed, moved once.
-        yield replace(
-            correction, changes=changes, opened=unexplained - min(into_new_series, out_of_old_series)
-        )
+def _only_follows(correction: Correction) -> bool:
+    effects = effects_in(correction.changes)
+    return (
+        correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
+        and bool(effects)
+        and not (correction.opened or is_entered(correction.changes))
+        and all(effect.opening == effect.closing for effect in effects)
+    )
+
+
+def _with_own_openings(
+    correction: Correction, carried: Iterable[tuple[BalanceChange, Decimal]]
+) -> Correction:
+    """Return a correction with how far its openings moved beyond what was ``carried`` into them."""
+    unexplained = into_new_series = out_of_old_series = ZERO
+    typed = set()
+    for balance, earlier in carried:
+        if balance.opening:
+            moved = (money_factor(balance.unit) or ZERO) * abs(balance.opening - earlier)
+            unexplained += moved
+            typed |= set() if earlier or balance.is_new else {balance.series}
+            into_new_series += moved if balance.is_new else ZERO
+            out_of_old_series += moved if balance.is_gone else ZERO
+    tables = tuple(
+        replace(table, entered=with_typed_openings(table.entered, table.difference, typed))
+        for table in correction.changes.tables
+    )
+    # What left one series for a new one, as where an account is renamed, moved once.
+    opened = unexplained - min(into_new_series, out_of_old_series)
+    return replace(correction, changes=replace(correction.changes, tables=tables), opened=opened)

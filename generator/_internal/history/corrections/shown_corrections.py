@@ -12,7 +12,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import pairwise
-from math import inf
 
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.cross_table import CrossTotal
@@ -39,6 +38,7 @@ from generator._internal.history.corrections.correction_kinds import (
     CorrectionKind,
     ShownChange,
 )
+from generator._internal.history.corrections.followers import line_of
 from generator._internal.history.corrections.register_aspects import declared_in, lost_declarations
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
@@ -105,12 +105,8 @@ def with_shown(
             record for record, aspects in line.shown.items() if aspects and not is_held_back(aspects)
         }
     # Of one day the later line comes first, and what is not published yet before all.
-    entries = sorted(corrections.entries, key=lambda entry: (entry.since, _order(entry)), reverse=True)
+    entries = sorted(corrections.entries, key=lambda entry: (entry.since, line_of(entry)), reverse=True)
     return replace(history, entries=tuple(entries))
-
-
-def _order(correction: Correction) -> float:
-    return 0 if correction.after is None else correction.after.line or inf
 
 
 def _joint_author_text(authors: Iterable[str]) -> str:

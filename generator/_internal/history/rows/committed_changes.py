@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from copy import deepcopy
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from decimal import Decimal
 
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.diff.balance_changes import Series, summarise_balances
 from generator._internal.diff.file_diff import MISSING, FileChanges, Tables, compare_read
 from generator._internal.diff.text_table import CompareProblem
 from generator._internal.git.cat_file import BlobReader
@@ -44,7 +40,8 @@ def committed_changes(
     public, erased = served_versions(timeline.logged), erased_versions(read_erasures(config.root))
     authors = {line.number: line.by for line in logged_lines(timeline.logged)}
     with BlobReader(config.settings.content) as reader:
-        changes = without_masked(without_followers(_with_followed_openings(files, reader.read)))
+        committed = [change for file in files for change in _changes(file, reader.read)]
+        changes = without_masked(without_followers(reversed(committed)))
         if lines := list(corrected_lines(village.package, config)):
             declared = replace(read_corrections(village, timeline, config), entries=changes)
             changes = with_register(declared, lines).entries
@@ -64,46 +61,6 @@ def committed_changes(
                     author = authors.get(after.line, {}).get(record_of(file.path), "") if after else ""
                     found[file.path].append(replace(change, after=after, author=author))
     return found
-
-
-def _with_followed_openings(files: Iterable[PublishedFile], read: Read) -> Iterator[Correction]:
-    """Yield the changes of ``files``, which come by period.
-
-    An opening that moved from and to what an earlier closing did has followed it, in whichever commit.
-    Its effect loses its cell, so that nothing takes it for typed.
-    """
-    closings: defaultdict[tuple[str, Series], list[tuple[Decimal, Decimal]]] = defaultdict(list)
-    for file in files:
-        unused, item = deepcopy(closings), file.subject.item
-        for change in _changes(file, read):
-            table = next((table for table in change.changes.tables if table.entered.effects), None)
-            now = summarise_balances(table.after, table.after.columns, item) if table and item else None
-            if table is None or now is None:
-                yield change
-                continue
-            effects = {effect.cell: effect for effect in table.entered.effects if effect.cell}
-            followed = set()
-            for series, cell in now.stated.items():
-                if effect := effects.get(cell):
-                    key, opening, closing = (
-                        (file.subject.name, series),
-                        now.opening[series],
-                        now.closing[series],
-                    )
-                    closings[key].append((closing - effect.closing, closing))
-                    if effect.opening and _take_moves(unused[key], opening - effect.opening, opening):
-                        followed.add(cell)
-            kept = tuple(replace(e, cell=None) if e.cell in followed else e for e in table.entered.effects)
-            table = replace(table, entered=replace(table.entered, effects=kept))
-            yield replace(change, changes=FileChanges((table,))) if followed else change
-
-
-def _take_moves(moves: list[tuple[Decimal, Decimal]], start: Decimal, end: Decimal) -> bool:
-    """Remove the ``moves`` that lead from ``start`` to ``end``, and return whether there were such."""
-    first = next((at for at, move in enumerate(moves) if move[0] == start), len(moves))
-    last = next((at for at in range(first, len(moves)) if moves[at][1] == end), -1)
-    del moves[first : last + 1]
-    return last >= 0
 
 
 def _changes(file: PublishedFile, read: Read) -> Iterator[Correction]:

@@ -44,7 +44,10 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
         for line in package.publications
     }
     by_path = {
-        r.path: replace(r, findings=masker.findings(r.findings)) if r.findings else r for r in resources
+        r.path: replace(r, findings=masker.findings(r.findings), waiting=masker.findings(r.waiting))
+        if r.findings or r.waiting
+        else r
+        for r in resources
     }
 
     def shown(obligation: Obligation) -> Obligation:

@@ -19,7 +19,7 @@ from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT, Manifest
 from generator._internal.model.publication_log import record_changes
 from generator._internal.model.shown_records import NAME as SHOWN
-from generator._internal.model.shown_records import ShownState, ShownVillage, read_aspects, read_shown
+from generator._internal.model.shown_records import WAITS, ShownState, ShownVillage, read_aspects, read_shown
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
@@ -90,6 +90,18 @@ class SiteChange:
             by_folder.setdefault(self.folder_of(path), []).append(path)
         return by_folder
 
+    @cached_property
+    def waiting(self) -> frozenset[str]:
+        """Return the changed records that an error stops: the built site shows their logged version."""
+        corrected = (folder for folder, paths in self.changes.items() if any(map(self.logged.get, paths)))
+        villages = (_read_page_states(self.site, self.slugs[one]) for one in corrected if one in self.slugs)
+        return frozenset(
+            f"{village.folder}/{record}"
+            for village in filter(None, villages)
+            for record, aspects in village.records.items()
+            if WAITS in read_aspects(aspects)
+        )
+
     def folder_of(self, path: str) -> str:
         """Return the folder of the village that owns the file which the log calls ``path``."""
         return folder_of(path.removeprefix(self._base))
@@ -143,6 +155,7 @@ class SiteChange:
                 if (
                     folder in kept_folders
                     or self.slugs.get(folder) in addresses
+                    or path in self.waiting
                     or (exists and not self._is_in_built_site(path))
                 ):
                     records.pop(path, None)

@@ -50,6 +50,8 @@ class ReleaseNotice:
     hidden: tuple[str, ...] = ()
     # The slugs of those kept villages that have never been served.
     absent: tuple[str, ...] = ()
+    # The records whose change an error stops.
+    waiting: tuple[str, ...] = ()
 
 
 NO_NOTICE = ReleaseNotice()
@@ -114,6 +116,7 @@ def plan_release(
             change.newly_held(manifest_path for manifest_path in roots if manifest_path not in kept_roots)
         ),
         absent=tuple(village.slug for village in kept if village.part not in kept_roots),
+        waiting=tuple(sorted(change.waiting)),
         ends_rollback=bool(was_held) and not rolled_back,
         released=tuple(
             slug

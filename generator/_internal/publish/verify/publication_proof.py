@@ -23,7 +23,7 @@ from generator._internal.model.publication_log import (
     record_changes,
     state_after,
 )
-from generator._internal.model.shown_records import ShownState, read_aspects, shown_after
+from generator._internal.model.shown_records import WAITS, ShownState, read_aspects, shown_after
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
@@ -34,6 +34,7 @@ _SERVER, _CONFIRMED, _WAITING = "cunwu.server", "cunwu.confirmed", "cunwu.waitin
 # There too: the length of the log when the server last said that it keeps old pages.
 _KEPT = "cunwu.kept"
 _MAX_PATHS_LISTED = 3
+_HIDDEN = (ShownState.HELD, ShownState.MISSING)
 
 
 @frozen
@@ -74,7 +75,13 @@ def publication_proof(
     if target and entries and _lacks_site(Path(target)):
         message = _("已送到，但 {folder} 里没有网站。{advice}")
         return PublicationProof(message.format(folder=target, advice=advice), has_failed=True)
-    unlogged = _unlogged(root, settings, entries)
+    shown = {
+        f"{folder}/{record}": read_aspects(text)
+        for folder, records in shown_after(entry.shown for entry in entries).items()
+        for record, text in records.items()
+    }
+    stopped = sorted(path for path, aspects in shown.items() if WAITS in aspects)
+    unlogged = [path for path in _unlogged(root, settings, entries) if path not in stopped]
     is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
     if not is_waiting and _is_rolled_back(entries, unlogged):
         return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
@@ -90,7 +97,12 @@ def publication_proof(
     if not _is_config_published(root):
         message = _("已送到，记录都已发布；那以后改的设置，不知道网站用上没有。{advice}")
         return PublicationProof(message.format(advice=advice))
-    if hidden := _hidden_files(entries):
+    if stopped:
+        message = _(
+            "已送到，但 {count} 份记录的改动有错误，网页上仍是原来公开的：{paths}。请运行 cunwu check"
+        )
+        return PublicationProof(message.format(**_count_and_paths(stopped)))
+    if hidden := sorted(path for path, aspects in shown.items() if aspects.get("state") in _HIDDEN):
         message = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
         return PublicationProof(message.format(**_count_and_paths(hidden)))
     return PublicationProof(_("已同步"))
@@ -150,12 +162,3 @@ def _is_config_published(root: Path) -> bool:
     bases = (git_output(root, "log", "-1", "--format=%H", "--", LOG), git_output(root, "config", _CONFIRMED))
     diffs = (("--end-of-options", base, "HEAD", "--", *SET_UP_PATHS) for base in bases if base)
     return any(try_git(root, "diff", "--quiet", *arguments).returncode == 0 for arguments in diffs)
-
-
-def _hidden_files(entries: Sequence[LogEntry]) -> list[str]:
-    return sorted(
-        f"{folder}/{record}"
-        for folder, records in shown_after(entry.shown for entry in entries).items()
-        for record, text in records.items()
-        if read_aspects(text).get("state") in (ShownState.HELD, ShownState.MISSING)
-    )

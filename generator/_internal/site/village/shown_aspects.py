@@ -124,6 +124,7 @@ class ShownAspects:
             order=_order(resource),
             receipts=_lost_receipts(village_data, resource, lines),
             look=look,
+            waits="yes" if resource.waiting else "",
             unsealed="yes" if resource.item.is_private and resource.commitment is None else "",
         )
         return ",".join(filter(None, (aspects, register)))

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
+from itertools import islice
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.continuity import Continuity
 from generator._internal.checks.elections.quorum import SHORT_VOTES
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages import N_, _, translate_again, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
@@ -33,6 +34,7 @@ _WARNINGS = {
 }
 # For so long an entity or a file that has gone is missed.
 _MEMORY = timedelta(days=366)
+_MOST_ACCOUNTS = 6
 
 
 class _Caveat(NamedTuple):
@@ -127,7 +129,29 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
             caveats.append(_Caveat(period, _(text), may_hide_rows))
         elif finding.code in SHORT_VOTES:
             caveats.append(_Caveat(period, _("{text}。").format(text=finding.translated()[0]), False))
-    return caveats
+    return caveats + [
+        _Caveat(period, text, False) for text in islice(_disagreements(resource), _MOST_ACCOUNTS)
+    ]
+
+
+def _disagreements(resource: Resource) -> Iterator[str]:
+    """Yield by how much a table that stays on the site differs from those that it rests on."""
+    if resource.is_held_back:
+        return
+    for finding in resource.findings:
+        if finding.code in ("continuity", "opening-behind"):
+            wording = (
+                _("{series}和前面的账接不上，照前面的算，结余应多 {difference} {unit}。")
+                if finding.facts["is_short"]
+                else _("{series}和前面的账接不上，照前面的算，结余应少 {difference} {unit}。")
+            )
+            unit = resource.item.schema.field_named(finding.place.column or "").unit
+            series = translate_again(finding.facts["series"])
+            yield wording.format(
+                series=series, difference=finding.facts["difference"], unit=translate_term(unit)
+            )
+    if wrong_sum := next((one for one in resource.findings if one.code == "cross-total"), None):
+        yield _("两张表对不上：{problem}。").format(problem=wrong_sum.translated()[0])
 
 
 def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Caveat]:

@@ -13,7 +13,6 @@ from generator._internal.checks.calendar.obligations import legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
-from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
@@ -70,6 +69,11 @@ from generator._internal.site.village.period.question_panel import AskingView, p
 from generator._internal.site.village.period.receipt_list import (
     period_receipts,
 )
+from generator._internal.site.village.period.record_notices import (
+    HeldBackNotice,
+    followed_link,
+    held_back_notice,
+)
 from generator._internal.site.village.period.row_folds import row_folds
 from generator._internal.site.village.period.sign_off_lines import (
     sign_off_lines,
@@ -105,15 +109,6 @@ class DocumentBlock:
     articles: tuple[tuple[str, str, tuple[str, ...]], ...] = ()
     stages: tuple[tuple[str, str, str], ...] = ()
     jumps: tuple[tuple[int, str, str], ...] = ()
-
-
-@frozen
-class HeldBackNotice:
-    """Why a table is held back: which version, since when, and each finding as (place, message, hint)."""
-
-    version: str
-    since: str
-    findings: tuple[tuple[str, str, str], ...]
 
 
 @dataclass(slots=True)
@@ -185,6 +180,8 @@ class PeriodView:
     unchecked: str = ""
     election: ElectionView | None = None
     rules: StatuteView | None = None
+    is_waiting: bool = False
+    followed: ListLink | None = None
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -248,7 +245,7 @@ def period_view(
         question=translate_term(resource.item.question),
         chip=badge_of(obligation) if obligation is not None else None,
         remark=_remark(village_data, resource),
-        held=_held_back_notice(village_data, resource) if resource.is_held_back else None,
+        held=held_back_notice(village_data, resource) if resource.is_held_back else None,
         equations=() if is_bill_only else tuple(_equations(village_data, summary, resource)),
         sentences=_sentences(village_data, resource),
         answer=card_of(_lead(village_data, resource), title, subtitle),
@@ -288,6 +285,8 @@ def period_view(
         later_meetings=_later_links(village_data, resource, MEETING),
         unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
         bill=bill,
+        is_waiting=bool(resource.waiting),
+        followed=followed_link(village_data, resource),
         rules=statute_view(village_data, resource),
         payments=payments_view(village_data, resource),
         reconciled=_reconciled(village_data, resource),
@@ -478,24 +477,6 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
             day(record[when]) if when else "",
             _("，").join(notes),
         )
-
-
-def _held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackNotice:
-    version = village_data.versions.of(resource.path)
-    return HeldBackNotice(
-        version=version.commit if version else _("尚未入库的修改"),
-        since=day(version.day) if version else "",
-        findings=tuple(_held_line(finding) for finding in resource.findings if finding.is_error),
-    )
-
-
-def _held_line(finding: Finding) -> tuple[str, str, str]:
-    where = []
-    if finding.place.line is not None:
-        where.append(_("第 {line} 行").format(line=finding.place.line))
-    if finding.place.column:
-        where.append(_("「{column}」").format(column=translate_term(finding.place.column)))
-    return " ".join(where), *finding.translated()
 
 
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:

@@ -19,7 +19,10 @@ def public_warnings(resource: Resource) -> list[Finding]:
     warnings = [
         finding
         for finding in resource.findings
-        if not finding.is_error and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
+        if not finding.is_error
+        and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
+        # The page's answer says that, beside the balance.
+        and finding.code != "opening-behind"
     ]
     stages = resource.item.check(Stages)
     if stages and not resource.is_held_back and resource.parts[stages.part].is_left_out:

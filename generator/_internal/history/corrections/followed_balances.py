@@ -1,0 +1,38 @@
+"""Finds the published periods whose balance has moved with a correction of an earlier one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.diff.file_diff import effects_in
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.corrections.followers import line_of
+from generator._internal.history.logged_lines import served_versions
+from generator._internal.history.public_versions import record_of
+from generator._internal.model.resource import Package, Resource
+
+
+def followed_balances(
+    package: Package, corrections: Sequence[Correction], logged: str
+) -> dict[str, Resource]:
+    """Return by path the record whose correction last moved a balance; ``corrections`` come newest first."""
+    causes = [one for one in corrections if any(e.closing for e in effects_in(one.changes))]
+    if not causes:
+        return {}
+    first_lines = {record: versions[0].line for record, versions in served_versions(logged).items()}
+    by_path = {one.path: one for one in package.resources}
+    followed = {}
+    for cause in reversed(causes):
+        if (source := by_path.get(cause.path)) is None:
+            continue
+        line, written = line_of(cause), dict(cause.followers)
+        for later in package.of_item(source.item.name):
+            if later.slug != source.slug or later.period <= source.period:
+                continue
+            if later.path in written:
+                line = written[later.path]
+            elif not later.continues:
+                break
+            if later.path in written or first_lines.get(record_of(later.path), line) < line:
+                followed[later.path] = source
+    return followed

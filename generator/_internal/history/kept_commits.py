@@ -1,0 +1,29 @@
+"""Dates a version that is kept on the site by its own commit, and not by that of the file which waits."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from dataclasses import replace
+
+from generator._internal.git.queries import LastCommit, LastCommits
+from generator._internal.history.timeline import VillageHistory, unmerged
+from generator._internal.model.resource import Resource
+
+
+def until_shown(history: VillageHistory, kept: Iterable[Resource]) -> VillageHistory:
+    """Return ``history`` without what was committed to each of ``kept`` after that version."""
+    commits, timeline = history
+    last, chains, changed = dict(commits.by_path), dict(timeline.by_path), set(commits.changed)
+    for resource in kept:
+        content, versions = resource.committed or b"", list(unmerged(timeline.of(resource.path)))
+        blob = b"blob %d\0%b" % (len(content), content)
+        ids = {hashlib.new(name, blob).hexdigest() for name in ("sha1", "sha256")}
+        while versions and versions[-1].blob not in ids:
+            versions.pop()
+        chains[resource.path] = tuple(versions)
+        if (newest := last.pop(resource.path, None)) and versions:
+            commit = versions[-1].source or versions[-1].commit
+            last[resource.path] = LastCommit(commit.id[: len(newest.commit)], commit.day)
+            changed.discard(resource.path)
+    return LastCommits(commits.head, last, frozenset(changed)), replace(timeline, by_path=chains)

@@ -1,0 +1,57 @@
+"""Tells whether a file, however broken, lacks a text of its earlier version: a name may be coming out."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import Counter
+from collections.abc import Iterator
+
+from generator._internal.formats.decode_text import decode_damaged, decode_or_none
+from generator._internal.model.resource import Resource
+
+# A text with fewer of both, such as 记-012, identifies nobody.
+_FEWEST_LETTERS, _FEWEST_DIGITS = 2, 7
+
+
+def drops_a_text(earlier: Resource, content: bytes) -> bool:
+    """Return whether some free text or receipt stands less often in ``content`` than in ``earlier``.
+
+    Encoding, separators, quotes and line breaks make no difference.
+    """
+    written = _decoded(earlier.committed or b"")
+    texts = set(_free_cells(earlier))
+    if earlier.item.is_document:
+        # Its download has the comments too, and a text in escapes does not stand there as it is read.
+        texts.update(re.findall(r"[#\\].*", written))
+    old, new = _lines(written), _lines(_decoded(content))
+    wanted = {line for text in texts for line in _lines(text) if _may_identify(line)}
+    if not earlier.item.is_document:
+        # Only the rows that differ are searched, so that a long table stays quick.
+        same = Counter(old) & Counter(new)
+        old, new = (list((Counter(lines) - same).elements()) for lines in (old, new))
+    before, after = "".join(old), "".join(new)
+    return any(after.count(text) < before.count(text) for text in wanted)
+
+
+def _decoded(content: bytes) -> str:
+    return decode_or_none(content) or decode_damaged(content) or ""
+
+
+def _lines(text: str) -> list[str]:
+    """Return the letters and digits of each line."""
+    return [re.sub(r"\W+", "", line) for line in unicodedata.normalize("NFKC", text).splitlines()]
+
+
+def _free_cells(resource: Resource) -> Iterator[str]:
+    """Yield the cells of text that are no word of the schema."""
+    words = {word for field in resource.item.all_fields for word in field.constraints.get("enum", ())}
+    for table in (resource.table, *resource.parts.values()):
+        for field in table.schema.fields:
+            if field.type == "string":
+                yield from set(table.texts.get(field.name, ())) - words - {field.default}
+
+
+def _may_identify(text: str) -> bool:
+    digits = sum(map(str.isdecimal, text))
+    return len(text) - digits >= _FEWEST_LETTERS or digits >= _FEWEST_DIGITS

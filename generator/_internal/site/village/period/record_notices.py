@@ -1,0 +1,53 @@
+"""What a record's page says when its table is withheld, or its balance has followed a correction."""
+
+from __future__ import annotations
+
+from generator._internal.history.corrections.correction_kinds import CorrectionKind
+from generator._internal.messages import _, translate_term
+from generator._internal.model.finding import Finding
+from generator._internal.model.frozen import frozen
+from generator._internal.model.resource import Resource
+from generator._internal.site.parts.links import ListLink
+from generator._internal.site.parts.number_text import day
+from generator._internal.site.village_data import VillageData
+
+
+@frozen
+class HeldBackNotice:
+    """Why a table is held back: which version, since when, and each finding as (place, message, hint)."""
+
+    version: str
+    since: str
+    findings: tuple[tuple[str, str, str], ...]
+
+
+def held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackNotice:
+    """Return the notice of a withheld table; one that was shown is dated by its withdrawal."""
+    version = village_data.versions.of(resource.path)
+    days = [
+        one.day for one in village_data.corrections.of(resource.path) if one.kind == CorrectionKind.REMOVED
+    ]
+    since = max(days, default=version.day if version else None)
+    return HeldBackNotice(
+        version=version.commit if version else _("尚未入库的修改"),
+        since=day(since) if since else "",
+        findings=tuple(map(_held_line, resource.errors)),
+    )
+
+
+def _held_line(finding: Finding) -> tuple[str, str, str]:
+    where = []
+    if finding.place.line is not None:
+        where.append(_("第 {line} 行").format(line=finding.place.line))
+    if finding.place.column:
+        where.append(_("「{column}」").format(column=translate_term(finding.place.column)))
+    return " ".join(where), *finding.translated()
+
+
+def followed_link(village_data: VillageData, resource: Resource) -> ListLink | None:
+    """Return the line that leads from a balance to the correction which moved it."""
+    cause = village_data.followed.get(resource.path)
+    if cause is None or resource.is_held_back:
+        return None
+    title = _("{period}的账更正过，这里的结余跟着变了").format(period=cause.period.title)
+    return ListLink(title, "", None, village_data.resource_url(cause))
