@@ -317,9 +317,10 @@ def _language_from_environment() -> Language | None:
     code = os.environ.get(ASKED, "")
     if code in ("", SOURCE):
         return None
+    from generator._internal.commands.common_options import county_here
     from generator._internal.config.translations import load_language
 
-    return load_language(Path.cwd(), code)
+    return load_language(county_here().resolve(), code)
 
 
 if __name__ == "__main__":

@@ -116,7 +116,7 @@ def test_a_table_that_cannot_be_compared_is_named_with_its_reason_and_ends_with_
     assert NEXT in done.stdout
 
 
-@pytest.mark.parametrize("names", [(), ("nonsense", "main"), ("2026-01-01", "main"), ("2026-02-31", "main")])
+@pytest.mark.parametrize("names", [("nonsense", "main"), ("2026-01-01", "main"), ("2026-02-31", "main")])
 def test_an_argument_that_names_no_state_is_a_mistake_of_use(records: Records, names: tuple[str, ...]):
     done = run(records, *names)
 
@@ -247,3 +247,41 @@ def test_a_day_is_what_was_public_then_whatever_day_a_commit_claims(records: Rec
 
     assert "0 个文件有不同" not in run(records, "2026-02-28").stdout
     assert LEDGER in run(records, "2026-02-28", "HEAD").stdout
+
+
+def test_ranges_mean_what_they_mean_to_git(records: Records):
+    correct(records)
+
+    assert "支出 -10.00 元" in run(records, "first..").stdout
+    assert "支出 +10.00 元" in run(records, "main..first").stdout
+    assert "支出 -10.00 元" in run(records, "first...main").stdout
+    assert "记录没有不同" in run(records, "main...first").stdout
+    assert run(records, "first..nowhere").returncode == run(records, "nowhere...").returncode == 2
+
+
+def test_without_a_state_the_uncommitted_changes_are_shown_from_any_folder(records: Records):
+    (records.root / NEXT).unlink()
+    here = (records.root / NEXT).parent
+
+    for names in ((), (".",), ("2026-02.csv",), ("../finance/2026-02.csv",), (NEXT,)):
+        assert "1 个文件有不同" in cunwu("diff", *names, cwd=here).stdout
+    assert "记录没有不同" in cunwu("diff", "2026-01.csv", cwd=here).stdout
+
+
+def test_the_commit_of_the_log_points_to_the_last_change_of_records(records: Records):
+    correct(records)
+    (records.root / LOG).write_bytes(b"")
+    records.commit("2026-02-11", "公开日志")
+
+    named = run(records, "HEAD~1", "HEAD").stdout.split()[-1]
+
+    assert "支出 -10.00 元" in run(records, named).stdout
+
+
+def test_a_new_file_that_is_too_large_to_compare_is_named(records: Records):
+    (records.root / VILLAGE / "finance/2026-12.csv").write_bytes(b"0" * 33 * 2**20)
+    records.commit("2026-02-11", "误传")
+
+    done = run(records, "first..")
+
+    assert done.returncode == 1 and "太大" in done.stdout

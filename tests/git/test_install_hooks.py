@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import stat
 import sys
 from pathlib import Path
@@ -11,6 +12,7 @@ import pytest
 
 from generator._internal.git.hooks.install_hooks import install_hooks
 from generator._internal.model.finding import SetupError
+from tests.support.counties import county_at
 from tests.support.git.repositories import Repo, without_hooks
 from tests.support.privacy.generators import citizen, mobile
 
@@ -58,7 +60,7 @@ def test_a_leak_stops_the_commit_and_says_where_and_what_to_do(guarded: Repo):
     assert done.returncode == 1
     assert guarded.attempt("rev-parse", "HEAD").returncode != 0
     assert "content/a.csv" in done.stderr and "第 2 行" in done.stderr and "「说明」" in done.stderr
-    assert "有手机号码" in done.stderr and "请照提示删去，再运行 git add 和 git commit" in done.stderr
+    assert "有手机号码" in done.stderr and "请照提示改好，再运行 git add 和 git commit" in done.stderr
     assert PHONE not in done.stderr + done.stdout
 
 
@@ -397,3 +399,24 @@ def test_no_repository_and_a_server_unasked_are_refused(tmp_path: Path):
         install_hooks(tmp_path / "plain", is_server=False, force=False)
     with pytest.raises(SetupError, match="--server"):
         install_hooks(hub.root, is_server=False, force=False)
+
+
+def test_the_errors_that_a_commit_has_or_causes_are_told_once_and_stop_nothing(here: Repo):
+    shutil.rmtree(county_at(here.root / "county") / "content/dong/xi/finance")
+    ledger = "日期,摘要,收入,支出\n2026-{0}-01,上月结转,{1},\n2026-{0}-20,修水渠,,{2}\n"
+    path = "county/content/dong/xi/finance/2026-{}.csv"
+    for cells in (("01", 900, 100), ("02", 800, 50), ("05", 700, "旧错")):
+        here.write(path.format(cells[0]), ledger.format(*cells))
+    here.git("add", "--all")
+    here.git("commit", "-m", "初稿")
+    install_hooks(here.root, is_server=False, force=False)
+    here.write(path.format("01"), ledger.format("01", 900, 200))
+    here.write(path.format("08"), ledger.format("08", 700, "新错"))
+    here.git("add", "--all")
+    here.write(path.format("08"), ledger.format("08", 700, 10))
+
+    done = here.attempt("commit", "-m", "更正")
+
+    assert done.returncode == 0
+    assert "2026-02.csv" in done.stderr and "[continuity]" in done.stderr
+    assert "2026-08.csv" in done.stderr and "2026-05.csv" not in done.stderr

@@ -21,11 +21,32 @@ from generator._internal.system.console import Console
 _MANY_PICTURES = 50
 TERMINAL = Console(click.echo, partial(click.echo, err=True))
 
+
+def county_around(folder: Path) -> Path | None:
+    """Return the nearest county at or above ``folder``."""
+    for path in (folder, *folder.parents):
+        if os.path.isfile(path / "site_config" / "county.yaml"):  # noqa: PTH113 (no error in a closed folder)
+            return path
+    return None
+
+
+def county_here() -> Path:
+    """Return the way to the county around the current folder; outside any, "."."""
+    return Path(os.path.relpath(county_around(Path.cwd()) or "."))
+
+
+def typed_path(name: str | Path, root: Path) -> Path:
+    """Return a path as it is meant: from where the user stands in the county, or as reports print it."""
+    here = Path.cwd()
+    paths = [base / name for base in ((here, root) if here.is_relative_to(root) else (root, here))]
+    return next(filter(Path.exists, paths), paths[0]).resolve()
+
+
 root_option = click.option(
     "--root",
     type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
-    default=".",
-    help=N_("县的工作文件夹，默认是当前文件夹"),
+    default=county_here,
+    help=N_("县的工作文件夹，默认是当前文件夹所在的县"),
 )
 
 workers_option = click.option(
@@ -37,14 +58,6 @@ output_option = click.option(
     default=None,
     help=N_("写到这个文件，不写在屏幕上"),
 )
-
-
-def county_around(folder: Path) -> Path | None:
-    """Return the nearest county at or above ``folder``."""
-    for path in (folder, *folder.parents):
-        if (path / "site_config" / "county.yaml").is_file():
-            return path
-    return None
 
 
 def write_report(text: str, output: Path | None) -> None:

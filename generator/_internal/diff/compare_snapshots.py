@@ -150,7 +150,7 @@ def compare_states(
             continue
         old = before.read(former) if former in before.content_ids else None
         new = after.read(path) if path in after.content_ids else None
-        if old == new and former == path:
+        if old is not None and old == new and former == path:
             continue
         is_lost = (old is None and former in before.content_ids) or (
             new is None and path in after.content_ids

@@ -91,7 +91,7 @@ class FileChanges:
 
 
 # The result for a version whose content the clone lacks.
-MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容")), unread="after")
+MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容，或者文件太大")), unread="after")
 
 
 def compare_versions(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:

@@ -21,6 +21,7 @@ from generator._internal.commands.common_options import (
     effective_date,
     output_option,
     root_option,
+    typed_path,
     write_report,
 )
 from generator._internal.config.county_config import CountyConfig, load_config
@@ -44,6 +45,7 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.git_log import has_commits, is_shallow
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver, remove_driver
 from generator._internal.git.queries import resolve_commit
+from generator._internal.git.run_git import git_output
 from generator._internal.history.corrections.corrections_report import (
     corrections_csv,
     corrections_html,
@@ -60,9 +62,11 @@ from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.records.find_files import walk_county
+from generator._internal.system.relative_paths import is_below
 
 _ONE_DAY = timedelta(days=1)
 DAY = re.compile(r"[12][0-9]{3}-[0-9]{2}-[0-9]{2}")
+_RANGE = re.compile(r"(.*?)(\.{2,3})(.*)")
 
 
 def _text(comparison: SnapshotDiff) -> str:
@@ -99,7 +103,7 @@ _FORMATS: Mapping[str, Callable[[SnapshotDiff], str]] = {
 
 
 @click.command(context_settings={"ignore_unknown_options": False})
-@click.argument("names", nargs=-1, metavar=N_("甲 乙 [路径…]"))
+@click.argument("names", nargs=-1, metavar=N_("[甲 [乙] | 甲..乙 | 甲...乙] [路径…]"))
 @root_option
 @click.option("--periods", nargs=2, default=None, help=N_("比较同一项的两期：--periods 2026-02 2026-03 路径"))
 @click.option(
@@ -165,8 +169,6 @@ def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
 
 
 def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
-    if not names and periods is None:
-        raise click.UsageError(_("请写要比较的两个版本：提交、标签、日期（2026-06-30）或文件夹"))
     config = load_config(root, needs_private=False)
     content = config.settings.content
     villages = {village.folder: village.name for village in walk_county(config).villages}
@@ -180,18 +182,49 @@ def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None
                     _("没有哪一项同时有 {first} 和 {second} 两期").format(first=periods[0], second=periods[1])
                 )
             return comparison
-        arguments = resolver.asked(names, 2)
+        arguments = resolver.asked(_with_range_ends(names, config), 2)
         if len(arguments.states) < 2:
-            raise click.UsageError(
-                _("「{name}」不是提交、标签、日期（2026-06-30），也不是文件夹").format(name=names[0])
-            )
+            raise click.UsageError(_("请写要比较的两个版本：提交、标签、日期（2026-06-30）或文件夹"))
         before, after = arguments.states
         renamed = _renamed(config, before, after)
         snapshot_diff = compare_states(
             before, after, config, villages, below=arguments.below, renamed=renamed
         )
+    if before.commit and not (snapshot_diff.files or snapshot_diff.alike or DAY.fullmatch(before.title)):
+        snapshot_diff = replace(
+            snapshot_diff, notes=_last_change(config, before.commit, after.commit or "HEAD")
+        )
     reads_history = bool(before.commit or after.commit)
     return replace(snapshot_diff, is_shallow=reads_history and is_shallow(content))
+
+
+def _with_range_ends(names: Sequence[str], config: CountyConfig) -> Sequence[str]:
+    """Return ``names`` with a leading A..B or A...B as the two states that git compares."""
+    if len(names) == 1 and Path(names[0]).resolve() == config.root:
+        return ()
+    match = _RANGE.fullmatch(names[0]) if names else None
+    if match is None or ".." in Path(names[0]).parts or Path(names[0]).exists():
+        return names
+    content, first, last = config.settings.content, match[1] or "HEAD", match[3] or "HEAD"
+    if match[2] == "...":
+        base = git_output(content, "merge-base", "--end-of-options", first, last)
+        if base is None:
+            raise click.UsageError(_("找不到 {first} 和 {last} 共同的提交").format(first=first, last=last))
+        first = git_output(content, "rev-parse", "--short", base) or base
+    return (first, last, *names[1:])
+
+
+def _last_change(config: CountyConfig, before: str, after: str) -> tuple[str, ...]:
+    """Return a note on the last change of records, if between two commits only the log changed."""
+    content, span = config.settings.content, f"{before}...{after}"
+    is_logged = git_output(config.root, "rev-list", "-1", span, "--", LOG)
+    if not is_logged or git_output(content, "rev-list", "-1", span, "--", "."):
+        return ()
+    last = (
+        git_output(content, "log", "-1", "--first-parent", "--format=%h %p", after, "--", ".") or ""
+    ).split()
+    note = _("这一段是发布时记的公开日志。上一次改动记录：cunwu diff {parent}..{commit}")
+    return (note.format(commit=last[0], parent=last[1]),) if len(last) > 1 else ()
 
 
 def _renamed(config: CountyConfig, before: Snapshot, after: Snapshot) -> dict[str, str]:
@@ -233,7 +266,7 @@ class SnapshotResolver:
     def asked(self, names: Sequence[str], most: int) -> DiffArguments:
         """Read ``names`` as up to ``most`` snapshots followed by paths; raises UsageError.
 
-        If fewer snapshots are named, the working folder is added as the last one.
+        If fewer snapshots are named, the working folder is added as the last one, and HEAD as the first.
         """
         snapshots: list[Snapshot] = []
         rest = list(names)
@@ -243,6 +276,8 @@ class SnapshotResolver:
                 break
             snapshots.append(snapshot)
             rest.pop(0)
+        if most > 1 and not snapshots:
+            snapshots += filter(None, [self._snapshot("HEAD")])
         if len(snapshots) < most:
             snapshots.append(state_of_folder(self._content, self._content_display_path, _("现在的文件夹")))
         below = tuple(self._path(name, snapshots) for name in rest)
@@ -282,24 +317,16 @@ class SnapshotResolver:
 
     def _path(self, name: str, snapshots: Sequence[Snapshot]) -> str:
         """Return a display path, "" for everything; raises UsageError for an unknown path."""
-        root = self._config.root
-        for base in (root, Path.cwd()):
-            path = (base / name).resolve()
-            if path.exists():
-                private = self._config.settings.private_content
-                if private is not None and path.is_relative_to(private.resolve()):
-                    raise click.UsageError(
-                        _("不公开的名单不逐行比较；户数和合计的变动看公开目录里的承诺文件")
-                    )
-                display_path = path.relative_to(root).as_posix() if path.is_relative_to(root) else ""
-                return "" if display_path in ("", ".") else display_path
-        display_path = name.strip("/")
-        if any(
-            file == display_path or file.startswith(f"{display_path}/")
-            for snapshot in snapshots
-            for file in snapshot.content_ids
-        ):
+        root, private = self._config.root, self._config.settings.private_content
+        path = typed_path(name, root)
+        display_path = path.relative_to(root).as_posix() if root in path.parents else ""
+        if path.exists():
+            if private is not None and path.is_relative_to(private.resolve()):
+                raise click.UsageError(_("不公开的名单不逐行比较；户数和合计的变动看公开目录里的承诺文件"))
             return display_path
+        for gone in filter(None, (display_path, name.strip("/"))):
+            if any(is_below(file, [gone]) for snapshot in snapshots for file in snapshot.content_ids):
+                return gone
         raise click.UsageError(
             _("「{name}」不是提交、标签、日期（2026-06-30）、文件夹，也不是记录的路径").format(name=name)
         )
@@ -337,10 +364,8 @@ def _parse_day(name: str) -> date:
 
 def asked_path(name: str, root: Path) -> str:
     """Return a display path, "" for the whole county; raises UsageError for a path outside it."""
-    for base in (root, Path.cwd()):
-        path = (base / name).resolve()
-        if path.exists() and path.is_relative_to(root):
-            display_path = path.relative_to(root).as_posix()
-            return "" if display_path == "." else display_path
+    path = typed_path(name, root)
+    if path.exists() and path.is_relative_to(root):
+        return "" if path == root else path.relative_to(root).as_posix()
     problem = _("「{name}」不是日期（2026-06-30）、期间（2026Q3），也不是记录的路径")
     raise click.UsageError(problem.format(name=name))

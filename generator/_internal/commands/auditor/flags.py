@@ -29,6 +29,7 @@ from generator._internal.commands.common_options import (
     effective_date,
     output_option,
     root_option,
+    typed_path,
     workers_option,
     write_report_parts,
 )
@@ -125,8 +126,8 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
     with suppress(ValueError):
         return Period.parse(name)
     roots = list(filter(None, (config.settings.content, config.settings.private_content)))
-    paths = [(base / name).resolve() for base in (config.root, Path.cwd(), *roots) if (base / name).exists()]
-    for path in paths:
+    paths = (typed_path(name, config.root), *((root / name).resolve() for root in roots))
+    for path in filter(Path.exists, paths):
         folders = [(one.slug, root.resolve() / one.folder) for root in roots for one in county.villages]
         if inside := {slug for slug, folder in folders if folder.is_relative_to(path)}:
             return inside, ()

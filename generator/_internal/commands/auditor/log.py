@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from pathlib import Path
 
 import click
@@ -25,7 +26,7 @@ from generator._internal.messages import N_
 def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> None:
     """Print the versions; exit 2 if there is no such village or row."""
     path = Path(names[0]).resolve()
-    if path.is_relative_to(root) and "/" in names[0].replace("\\", "/") and path.exists():
+    if path.parent != root and root in path.parents and os.path.exists(path):  # noqa: PTH110 (any words)
         names = (path.relative_to(root).as_posix(), *names[1:])
     try:
         found = asked_row_log(

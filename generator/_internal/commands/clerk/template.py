@@ -13,7 +13,7 @@ from generator._internal.commands.arguments import (
     resolve_period,
     resolve_village,
 )
-from generator._internal.commands.common_options import root_option
+from generator._internal.commands.common_options import county_here, root_option
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.excel_output.workbook_template import template_bytes
 from generator._internal.messages import N_, _
@@ -32,8 +32,8 @@ _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
 @click.option(
     "--out",
     type=click.Path(file_okay=False, path_type=Path),
-    default=".",
-    help=N_("写到哪个文件夹，默认是当前文件夹"),
+    default=county_here,
+    help=N_("写到哪个文件夹，默认是当前文件夹所在的县"),
 )
 def template(items: tuple[str, ...], root: Path, village: str, period: str, out: Path) -> None:
     """Write a workbook for each of ``items``; nothing that a clerk may have filled in is overwritten."""

@@ -12,11 +12,13 @@ import click
 
 from generator._internal.commands.common_options import (
     as_of_option,
+    county_around,
     effective_date,
     output_option,
     root_option,
     settings_without_lists,
     show_pictures_read,
+    typed_path,
     workers_option,
     write_report_parts,
 )
@@ -28,6 +30,9 @@ from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator._internal.reports.report_formats import REPORTS
 from generator._internal.system.atomic_write import write_atomic
+
+# A commit waits for this many villages at most.
+_STAGED_VILLAGES = 10
 
 
 @click.command()
@@ -46,6 +51,7 @@ from generator._internal.system.atomic_write import write_atomic
 @click.option("--fix", "fixes", is_flag=True, help=N_("先把表改写成规范写法：去掉标题、合计和落款，数据不变"))
 @click.option("--frictionless", "validates", is_flag=True, help=N_("再用 Frictionless 验证每张表，比较慢"))
 @workers_option
+@click.option("--staged", is_flag=True, help=N_("只说暂存区里将要提交的记录有什么错误；提交时钩子自己会运行"))
 @click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
 @click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
 @click.option("--proposed", "is_proposed", is_flag=True, help=N_("还在等审核，不要求第二个人的签名"))
@@ -64,8 +70,19 @@ def check(
     is_desk: bool = False,
     fixes: bool = False,
     validates: bool = False,
+    staged: bool = False,
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
+    if staged and (paths or fixes or validates or span is not None):
+        raise click.UsageError(_("--staged 不能和路径、--fix、--frictionless、--range 一起写"))
+    if staged:
+        errors = _staged_errors(root, as_of)
+        summary = _("记录有 {count} 处错误。不影响提交，请改好后再提交一次").format(count=len(errors))
+        if errors or form != "text":
+            write_report_parts(
+                _report_parts(form, errors, summary if errors else "", shows_all=shows_all), output
+            )
+        raise SystemExit(1 if errors else 0)
     if span is not None and fixes:
         raise click.UsageError(_("--fix 不能和 --range 一起写"))
     if span is not None:
@@ -117,6 +134,33 @@ def check(
         raise SystemExit(1)
 
 
+def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
+    """Return the errors of the next commit; of a commit to many villages, only those of the first."""
+    from generator._internal.git.run_git import run_git
+
+    top = _repository_and_prefix(root)[0]
+    listed = run_git(top, "diff", "--cached", "--name-only", "--no-renames", "-z", in_hook=True)
+    paths = [top / name for name in os.fsdecode(listed).split("\0") if name]
+    # A hook runs at the top of the repository, which may lie above the county.
+    found = next(filter(None, map(county_around, paths)), None)
+    if found is None or not found.is_relative_to(top):
+        return []
+    from generator._internal.builder.config_cache import load_county
+    from generator._internal.reports.staged_check import staged_errors
+
+    config, county = load_county(found, needs_private=False)
+    folders, day = (
+        {f for path in paths for f in path.parents},
+        effective_date(as_of, config.settings.check_as_of),
+    )
+    villages = [one for one in county.villages if config.settings.content / one.folder in folders]
+    if len(villages) > _STAGED_VILLAGES:
+        click.echo(
+            _("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES), err=True
+        )
+    return list(map(masked, staged_errors(top, paths, config, county, villages[:_STAGED_VILLAGES], day)))
+
+
 def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     """Write the canonical form of the tables ``below`` these paths, and name each one."""
     from generator._internal.config.county_config import load_config
@@ -160,10 +204,9 @@ def _display_paths(paths: Iterable[Path], root: Path) -> tuple[str, ...]:
     """Return the paths as findings name them; raises UsageError for one that does not exist."""
     names = []
     for path in paths:
-        absolute = root / path if (root / path).exists() else Path.cwd() / path
+        absolute = typed_path(path, root)
         if not absolute.exists():
             raise click.UsageError(_("找不到 {path}").format(path=path))
-        absolute = absolute.resolve()
         names.append(
             absolute.relative_to(root).as_posix() if absolute.is_relative_to(root) else absolute.as_posix()
         )

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import effective_date
+from generator._internal.commands.common_options import county_here, effective_date
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.importer.write.shorten_records import shorten_county
@@ -46,7 +46,7 @@ _TITLES = {
     "folder",
     metavar="[DIR]",
     type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
-    default=".",
+    default=county_here,
 )
 @click.option("--apply", "applies", is_flag=True, help=N_("真的改；不加只说会改什么"))
 @click.option("--diff", "shows_diff", is_flag=True, help=N_("逐行列出每个文件的改动"))

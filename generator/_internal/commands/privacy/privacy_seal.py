@@ -12,7 +12,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.clerk.poster import clear_expired_posters
-from generator._internal.commands.common_options import as_of_option, day_of_lists, root_option
+from generator._internal.commands.common_options import as_of_option, county_here, day_of_lists, root_option
 from generator._internal.messages import N_, _
 
 _SALT_BYTES = 32
@@ -80,7 +80,11 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
 
 
 @click.command(help=N_("从生成好的网站里拿掉正在公示的名单，再放进缓存或附件；下一次生成会补上"))
-@click.argument("site", type=click.Path(exists=True, file_okay=False, path_type=Path), default="site")
+@click.argument(
+    "site",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    default=lambda: county_here() / "site",
+)
 @root_option
 def withhold(site: Path, root: Path) -> None:
     """Remove the files that show persons from SITE, since a copy of it may outlive their display."""

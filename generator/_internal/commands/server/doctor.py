@@ -13,6 +13,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.common_options import county_here
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.queries import stored_setting
@@ -34,7 +35,9 @@ _HEALTH_LABELS = {Health.GOOD: N_("好"), Health.DOUBTFUL: N_("留意"), Health.
 
 @click.command()
 @click.argument(
-    "folder", type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path), default="."
+    "folder",
+    type=click.Path(exists=True, file_okay=False, resolve_path=True, path_type=Path),
+    default=county_here,
 )
 @click.option(
     "--certificate",
