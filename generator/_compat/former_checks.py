@@ -248,7 +248,7 @@ def books_of(table: Table, options: Options) -> LedgerSeries:
 
 
 def ledger_flows(table: Table, options: Options) -> list[Flow]:
-    return _typed(RunningBalance, options).flows(table)
+    return [flow for flow in _typed(RunningBalance, options).flows(table) if isinstance(flow, Flow)]
 
 
 def transfer_rows(table: Table, options: Options) -> list[bool]:

@@ -84,7 +84,7 @@ def test_nothing_is_carried_over_a_month_that_is_not_there(tmp_path):
     heading = (root / FEBRUARY).read_text("utf-8").partition("\n")[0]
     written(root, "content/dong/xi/finance/2026-04.csv", f"{heading}\n{text}")
 
-    assert "content/dong/xi/finance/2026-04.csv:2:结余:cell-derived" in verdict_on(root).lines
+    assert "content/dong/xi/finance/2026-04.csv:::balance-gap" in verdict_on(root).lines
 
 
 def test_an_amount_below_what_its_column_takes_is_an_error_where_it_follows(tmp_path):

@@ -63,7 +63,7 @@ def test_a_wrong_balance_is_not_carried_into_the_next_month(county: ShownCounty)
     county.publish()
 
     assert "4,900.00" not in county.served("finance/2026-09/index.html")
-    assert published(county) == [("2026-08.csv", "整份撤下", "1000.00"), ("2026-09.csv", "整份撤下", "70.00")]
+    assert published(county) == [("2026-08.csv", "整份撤下", "1000.00")]
 
 
 def test_an_amount_that_changes_behind_a_wrong_word_is_reported_by_the_balances_that_follow(

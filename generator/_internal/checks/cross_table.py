@@ -29,7 +29,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import OF_WHICH, ZERO, Table
+from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
 
 _ONE_DAY = timedelta(days=1)
 _YEAR = 366
@@ -148,16 +148,17 @@ class CrossTotal(CrossRule):
         return sums
 
     def _other_balances(self, others: Sequence[Resource], accounts: tuple[str, ...]) -> dict[Series, Decimal]:
-        last: dict[tuple[str, Series], tuple[Series, Decimal]] = {}
+        last: dict[tuple[str, Series], tuple[Series, Decimal | None]] = {}
         for other in others:
             table, indexes = self._detail_rows(other)
-            series, keys, amounts = table.keys(accounts), table.keys(self.other_by), table.amounts(self.other)
+            series, keys = table.keys(accounts), table.keys(self.other_by)
+            amounts = (table.column if self.other in table.unknown_columns else table.amounts)(self.other)
             for index in indexes:
                 last[other.slug, series[index]] = (keys[index], amounts[index])
-        sums: dict[Series, Decimal] = {}
+        sums: dict[Series, Decimal | None] = {}
         for key, amount in last.values():
-            sums[key] = sums.get(key, ZERO) + amount
-        return sums
+            sums[key] = known_sum((sums.get(key, ZERO), amount))
+        return {key: amount for key, amount in sums.items() if amount is not None}
 
     def _detail_rows(self, other: Resource) -> tuple[Table, Sequence[int]]:
         """Return the selected rows of ``other``, without 合计 and 其中 rows unless the rule names them."""

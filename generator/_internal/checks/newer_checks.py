@@ -29,6 +29,8 @@ def is_newly_refused(resource: Resource, package: Package, catalogue: Catalogue)
     """Return whether 0.1 may have shown a ``resource`` that is held back now."""
     codes = {finding.code for finding in resource.findings if finding.is_error}
     codes -= {*_NEWER_CODES, _GAINED.get(resource.item.name, "")}
+    if not resource.table.unstated:
+        codes.discard("opening-missing")
     earlier = (other for other in package.resources if other.period.end <= resource.period.end)
     if any(other.table.written is not None for other in earlier):
         # The figures that it is compared with may have lost a total row, which 0.1 counted in.

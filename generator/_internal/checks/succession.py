@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
+from generator._internal.checks.arithmetic.balances import unknown_series
 from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
@@ -49,6 +50,8 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         # A village that never disclosed the item had nothing to hand on.
         disclosed = [tables for tables in last if tables]
         if not disclosed or not all(first) or not _are_consecutive(disclosed, first):
+            continue
+        if any(unknown_series(one) for tables in (*disclosed, *first) for one in tables):
             continue
         closing = sum(
             (flow.closing for tables in disclosed for r in tables for flow in carried_flows(r)), ZERO

@@ -77,6 +77,8 @@ class Resource:
     was_shown: bool = False
     # The findings of a newer file that an error stops. All other fields are then of the version last shown.
     waiting: tuple[Finding, ...] = ()
+    # The missing or unreadable period for want of which a ledger has no balance.
+    gap: Period | None = None
 
     def table_of(self, part: str) -> Table:
         """Return a part, empty if the record leaves it out; for "" the table or head itself."""

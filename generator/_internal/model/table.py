@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
 from decimal import Decimal
 from typing import Any
@@ -18,6 +18,16 @@ OF_WHICH = "其中"
 ERASED = N_("【已清除】")
 
 
+def known_sum(amounts: Iterable[Decimal | None], factor: Decimal | int = 1) -> Decimal | None:
+    """Return the sum of ``amounts`` times ``factor``; None if one of them is unknown."""
+    total = ZERO
+    for amount in amounts:
+        if amount is None:
+            return None
+        total += amount
+    return factor * total
+
+
 @frozen
 class Table:
     """Rows of one resource, stored by column.
@@ -29,6 +39,7 @@ class Table:
     others. In the columns ``unstated`` it leaves cells to their default, or gives no closing
     balance. ``written`` is None if the file has the canonical form; of a list it keeps the file's own
     spelling, over which older seals were made. A ledger that ``states_opening`` does so in a title or note.
+    One without rows has the balances left ``standing``, by account; None where one is unknown.
     """
 
     schema: TableSchema
@@ -40,6 +51,7 @@ class Table:
     unstated: frozenset[str] = frozenset()
     written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
     states_opening: bool = field(default=False, compare=False)
+    standing: Mapping[tuple[Any, ...], Decimal | None] = field(default_factory=dict)
 
     def line_of(self, index: int, name: str) -> int:
         """Return the line on which the cell of row ``index`` in column ``name`` stands."""
@@ -60,15 +72,24 @@ class Table:
     def has_default(self, name: str | None) -> bool:
         """Return whether some cell of a column holds its default, which says that nobody stated it."""
         return any(
-            f.default and f.name == name and f.default in self.values[f.name] for f in self.schema.fields
+            f.default
+            and f.name == name
+            and any(f.default in cells for cells in (self.values[f.name], *self.standing))
+            for f in self.schema.fields
         )
+
+    @property
+    def unknown_columns(self) -> tuple[str, ...]:
+        """Return the derived columns with an empty cell: once completed, one that nothing gives."""
+        return tuple(f.name for f in self.schema.fields if f.is_derived and "" in self.texts.get(f.name, ()))
 
     @property
     def silent_columns(self) -> tuple[str, ...]:
         """Return the columns of a short ledger that tell a reader nothing: empty, or only defaults."""
         fields, openings = self.schema.fields if self.unstated else (), self.schema.rows.openings
         words = (field for field in fields if field.type == "string" and field.role != "lead")
-        return tuple(f.name for f in words if {None, f.default, *openings}.issuperset(self.values[f.name]))
+        silent = (f.name for f in words if {None, f.default, *openings}.issuperset(self.values[f.name]))
+        return (*silent, *(name for name in self.unknown_columns if not any(self.texts[name])))
 
     def amounts(self, name: str) -> list[Decimal]:
         """Return the numbers of ``name``, an empty cell counting as zero."""

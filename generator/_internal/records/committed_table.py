@@ -77,7 +77,12 @@ def read_committed(
     lines = [record.row + 1 for record in records]
     spelt = _as_written(text, grid, list(columns))
     saved = canonical_table(columns, lines, schema, period, spelt)
-    return replace(saved, findings=findings, states_opening=any(r.rows.opening is not None for r in readings))
+    states_opening = any(one.rows.opening is not None for one in readings)
+    has_figures = records or states_opening or any(c.amount for one in readings for c in one.rows.claims)
+    carries = is_ledger(schema) and not reader.hides_values and any(f.is_derived for f in schema.fields)
+    return replace(
+        saved, findings=findings, states_opening=states_opening, is_idle=carries and not has_figures
+    )
 
 
 def _ledger_records(readings: Sequence[TableReading]) -> list[Record]:

@@ -85,7 +85,7 @@ def _validated(
             if not (one.code == "cell-required" and one.place.line in lines)
             and one.place.column not in columns
         )
-    elif not _has_error(findings):
+    elif not _has_error(findings) and not saved.is_idle:
         findings.append(Finding.of("rows-missing", Place(file, 1)))
     if is_utf8 and saved.is_canonical:
         return table, findings

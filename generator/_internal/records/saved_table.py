@@ -33,6 +33,8 @@ class SavedTable:
     findings: Sequence[Finding] = ()
     written: Mapping[str, Sequence[str]] | None = None
     states_opening: bool = False
+    # A ledger with a heading and no figure, which leaves the balances as they were.
+    is_idle: bool = False
 
     @property
     def is_canonical(self) -> bool:

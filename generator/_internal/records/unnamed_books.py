@@ -20,7 +20,7 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
         ledger, key = resource, (resource.item.name, resource.slug)
         if resource.table.unstated and key in last:
             ledger = _continued(resource, last[key])
-        if resource.item.schema.rows.accounts and not ledger.is_held_back:
+        if resource.item.schema.rows.accounts and ledger.table.lines and not ledger.is_held_back:
             last[key] = ledger
         named.append(ledger)
     return named

@@ -113,5 +113,7 @@ def table_findings(table: Table, path: str) -> Iterator[Finding]:
         # An erasure outranks the length and form that the cell had.
         if kind == "constraint-error" and index is not None and ERASED in table.texts[column][index]:
             continue
+        if index is not None and column in table.unknown_columns and not table.texts[column][index]:
+            continue
         line = None if index is None else table.line_of(index, column)
         yield Finding.of("frictionless-table", Place(path, line, column or None), kind=kind)

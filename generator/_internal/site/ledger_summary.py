@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from datetime import date
 from decimal import Decimal
@@ -20,10 +20,10 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.ledger_entries import entries_of, refunds_in
 
-FIGURES = ("opening", "income", "expense", "moved", "closing", "passed_in", "passed_out")
+_MOVEMENTS = ("income", "expense", "moved", "passed_in", "passed_out")
 _Key = TypeVar("_Key")
 SIDES = ("income", "expense")
 
@@ -33,15 +33,15 @@ class EntityTotals:
     """The totals of one accounting entity: opening + ``change`` = closing.
 
     ``moved`` is net transfers. Money of a nature, such as a loan, has ``passed_in`` or ``passed_out``, and is
-    neither income nor expense.
+    neither income nor expense. The balances are None if that of one account is unknown.
     """
 
     entity: str
-    opening: Decimal
+    opening: Decimal | None
     income: Decimal
     expense: Decimal
     moved: Decimal
-    closing: Decimal
+    closing: Decimal | None
     passed_in: Decimal = ZERO
     passed_out: Decimal = ZERO
 
@@ -49,6 +49,16 @@ class EntityTotals:
     def change(self) -> Decimal:
         """Return all that came in, less all that went out."""
         return self.income - self.expense + self.moved + self.passed_in - self.passed_out
+
+
+def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int = 1) -> EntityTotals:
+    """Return the sum of ``parts`` of one period, times ``factor``."""
+    return EntityTotals(
+        entity,
+        opening=known_sum((one.opening for one in parts), factor),
+        closing=known_sum((one.closing for one in parts), factor),
+        **{name: factor * sum((getattr(one, name) for one in parts), ZERO) for name in _MOVEMENTS},
+    )
 
 
 @frozen
@@ -247,13 +257,12 @@ def _entity_totals(resource: Resource, entity_name: str | None) -> tuple[EntityT
     check = balance_check(resource.item)
     by = check.by if check else ()
     position = by.index(entity_name) if entity_name and entity_name in by else None
-    sums: dict[str, list[Decimal]] = {}
+    parts: dict[str, list[EntityTotals]] = {}
     for flow in flows_of(resource):
         entity = str(flow.series[position]) if position is not None else ""
-        totals = sums.setdefault(entity, [ZERO] * 5)
-        for index, value in enumerate((flow.opening, flow.income, flow.expense, flow.moved, flow.closing)):
-            totals[index] += value
-    return tuple(EntityTotals(entity, *values) for entity, values in sums.items())
+        totals = EntityTotals(entity, flow.opening, flow.income, flow.expense, flow.moved, flow.closing)
+        parts.setdefault(entity, []).append(totals)
+    return tuple(added_up(entity, own) for entity, own in parts.items())
 
 
 def by_period(summaries: Iterable[LedgerSummary]) -> list[LedgerSummary]:
@@ -269,8 +278,7 @@ def _added(first: LedgerSummary, second: LedgerSummary) -> LedgerSummary:
     accounts = {one.entity: one for one in first.accounts}
     for one in second.accounts:
         other = accounts.get(one.entity)
-        sums = (getattr(one, name) + getattr(other, name, ZERO) for name in FIGURES)
-        accounts[one.entity] = EntityTotals(one.entity, *sums)
+        accounts[one.entity] = added_up(one.entity, (one, other)) if other else one
     largest = sorted((*first.largest.items(), *second.largest.items()), key=lambda entry: entry[1].amount)
     return replace(
         max(first, second, key=lambda one: covered_until(one.resource, date.min) or date.min),

@@ -12,9 +12,8 @@ from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.site import Page
 from generator._internal.reports.village_summaries import LateRecord, VillageSummary
-from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.parts.status_badges import state_titles
-from generator._internal.site.portal.township_page import total_of, unpublished_items
+from generator._internal.site.portal.township_page import balance_of, unpublished_items
 from generator._internal.site.renderer import Renderer
 
 BOARD = "items/"
@@ -81,7 +80,7 @@ def _village_row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str,
     return {
         "name": summary.name,
         "slug": summary.slug,
-        "balance": rounded_amount(total_of(details.books, "closing")) if details.books else "",
+        "balance": balance_of(details.books),
         "until": max((entry.until or entry.period for entry in details.books), default=""),
         "township": names.get(summary.township, ""),
         "on_time": counts["on-time"],

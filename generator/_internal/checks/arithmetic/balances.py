@@ -53,18 +53,35 @@ class Flow:
 
 
 @frozen
+class Turnover:
+    """What takes the place of a ``Flow`` where nothing gives the balance of a series."""
+
+    series: Series
+    income: Decimal = ZERO
+    expense: Decimal = ZERO
+    moved: Decimal = ZERO
+    opening: None = None
+    closing: None = None
+
+
+@frozen
 class LedgerSeries:
-    """A ledger by series: its amounts row by row, and the ``rows`` of each series, in order of appearance."""
+    """A ledger by series: its amounts row by row, and the ``rows`` of each series, in order of appearance.
+
+    A series has a ``balance`` in all of its rows, or in none.
+    """
 
     income: Sequence[Decimal]
     expense: Sequence[Decimal]
-    balance: Sequence[Decimal]
+    balance: Sequence[Decimal | None]
     rows: Mapping[Series, Sequence[int]]
 
     def breaks(self) -> Iterator[tuple[Series, int, int]]:
         """Yield series, row and the row before it, wherever a balance does not follow from the last one."""
         found = []
         for series, rows in self.rows.items():
+            if self.balance[rows[0]] is None:
+                continue
             income, expense, balance = (
                 [column[row] for row in rows] for column in (self.income, self.expense, self.balance)
             )
@@ -103,12 +120,14 @@ class RunningBalance(Check):
         table, ledger = rows.table, self.ledger(rows.table)
         income, expense, balance = ledger.income, ledger.expense, ledger.balance
         for series, index, before in ledger.breaks():
+            stated, last = balance[index], balance[before]
+            assert stated is not None and last is not None
             yield Finding.of(
                 "running-balance",
                 Place(rows.resource.path, table.lines[index], table.schema.name_of("balance")),
-                stated=money(balance[index]),
-                computed=money(balance[before] + income[index] - expense[index]),
-                before=money(balance[before]),
+                stated=money(stated),
+                computed=money(last + income[index] - expense[index]),
+                before=money(last),
                 income=money(income[index]),
                 expense=money(expense[index]),
                 series=series_prefix(series, table.schema, self.by),
@@ -133,28 +152,27 @@ class RunningBalance(Check):
             is_transfer = [matched or cell in words for matched, cell in cells]
         return is_transfer
 
-    def flows(self, table: Table) -> list[Flow]:
+    def flows(self, table: Table) -> list[Flow | Turnover]:
         """Return the flows of a ledger, whose rows each state the balance of their own series."""
         ledger, is_transfer = self.ledger(table), self.transfer_rows(table)
         income, expense, balance = ledger.income, ledger.expense, ledger.balance
-        flows = []
+        flows = [
+            Turnover(series) if held is None else Flow(series, held, ZERO, ZERO, held, 1, 1, True)
+            for series, held in table.standing.items()
+        ]
         for series, rows in ledger.rows.items():
             first, last = rows[0], rows[-1]
             external_rows = [row for row in rows if not is_transfer[row]]
-            transfer_amounts = (income[row] - expense[row] for row in rows if is_transfer[row])
-            flows.append(
-                Flow(
-                    series=series,
-                    opening=balance[first] - income[first] + expense[first],
-                    income=sum([income[row] for row in external_rows], ZERO),
-                    expense=sum([expense[row] for row in external_rows], ZERO),
-                    closing=balance[last],
-                    line=table.lines[last],
-                    opening_line=table.lines[first],
-                    is_declared=not income[first] and not expense[first],
-                    moved=sum(transfer_amounts, ZERO),
-                )
-            )
+            moved = sum((income[row] - expense[row] for row in rows if is_transfer[row]), ZERO)
+            came, went = (sum([side[row] for row in external_rows], ZERO) for side in (income, expense))
+            after_first, closing = balance[first], balance[last]
+            if after_first is None or closing is None:
+                flows.append(Turnover(series, came, went, moved))
+                continue
+            opening = after_first - income[first] + expense[first]
+            is_declared = not income[first] and not expense[first]
+            lines = table.lines[last], table.lines[first]
+            flows.append(Flow(series, opening, came, went, closing, *lines, is_declared, moved))
         return flows
 
 
@@ -192,7 +210,7 @@ class PeriodBalance(Check):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where opening + income − expense is not the closing."""
         schema = rows.table.schema
-        for flow in flows_of(rows.resource):
+        for flow in self.flows(rows.table):
             computed = flow.opening + flow.income - flow.expense + flow.moved
             if computed != flow.closing:
                 yield Finding.of(
@@ -251,11 +269,11 @@ def balance_check(item: DisclosureItem) -> RunningBalance | PeriodBalance | None
 
 _CACHE_SIZE = 256  # tables of one village that have balances, and then some
 # The key is the table's id, so each entry keeps its table alive.
-_FLOWS: dict[int, tuple[Table, Check, Sequence[Flow]]] = {}
+_FLOWS: dict[int, tuple[Table, Check, Sequence[Flow | Turnover]]] = {}
 _LEDGERS: dict[int, tuple[Table, Check, LedgerSeries]] = {}
 
 
-def flows_of(resource: Resource) -> Sequence[Flow]:
+def flows_of(resource: Resource) -> Sequence[Flow | Turnover]:
     """Return the flows of a resource whose item has a balance check, in order of first appearance."""
     table, check = resource.table, balance_check(resource.item)
     if check is None:
@@ -267,6 +285,25 @@ def flows_of(resource: Resource) -> Sequence[Flow]:
             _FLOWS.clear()
         cached = _FLOWS[id(table)] = (table, check, check.flows(table))
     return cached[2]
+
+
+def known_flows(resource: Resource) -> list[Flow]:
+    """Return the flows of the series whose balances are known."""
+    return [flow for flow in flows_of(resource) if isinstance(flow, Flow)]
+
+
+def unknown_series(resource: Resource) -> list[Series]:
+    """Return the series of a ledger whose balances are unknown."""
+    return [flow.series for flow in flows_of(resource) if isinstance(flow, Turnover)]
+
+
+def no_balance_text(*resources: Resource) -> str:
+    """Return why the first such of ``resources`` lacks a balance; "" if none does."""
+    for resource in filter(unknown_series, resources):
+        if resource.gap is None:
+            return _("不知道期初有多少钱，算不出结余。")
+        return _("缺{period}的账，算不出结余。").format(period=resource.gap.title)
+    return ""
 
 
 def clear_balance_cache() -> None:
@@ -289,16 +326,19 @@ def _filled_balances(
     income: Sequence[Decimal],
     expense: Sequence[Decimal],
     series: Mapping[Series, Sequence[int]],
-) -> Sequence[Decimal]:
-    """Return each row's balance; a cell left empty follows from the row before it in its series."""
+) -> Sequence[Decimal | None]:
+    """Return each row's balance; a cell left empty follows from the others of its series, if it has any."""
     name = table.schema.name_of("balance") or ""
     stated = table.column(name)
     # Looking for the empty text is quick; looking for None compares every Decimal with it.
     if "" not in table.texts.get(name, ("",)):
         return stated
-    balance = [ZERO] * len(table)
+    balance = list(stated)
     for rows in series.values():
-        last = ZERO
+        first = next((row for row in rows if stated[row] is not None), None)
+        if first is None:
+            continue
+        last = stated[first] - sum(income[row] - expense[row] for row in rows if row <= first)
         for row in rows:
             last = last + income[row] - expense[row] if stated[row] is None else stated[row]
             balance[row] = last

@@ -16,7 +16,8 @@ from generator._internal.checks.arithmetic.balances import (
     PeriodBalance,
     RunningBalance,
     balance_check,
-    flows_of,
+    known_flows,
+    unknown_series,
 )
 from generator._internal.checks.arithmetic.sides import carried_lines
 from generator._internal.checks.check import Check
@@ -76,10 +77,10 @@ def _check_of(resource: Resource) -> Continuity:
 
 
 def carried_flows(resource: Resource) -> Sequence[Flow]:
-    """Return the opening and closing of each account of a resource whose item states this check."""
+    """Return the opening and closing of each account that has them; the item must state this check."""
     table, check = resource.table, _check_of(resource)
     if not check.opening:
-        return flows_of(resource)
+        return known_flows(resource)
     columns = table.keys(check.by), table.amounts(check.opening), table.amounts(check.closing)
     return [
         Flow(series, opening, ZERO, ZERO, closing, line, line, is_declared=True)
@@ -117,6 +118,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     before: Period | None = None
     is_period_valid = True
     stopped: set[str] = set()
+    unknown: set[Account] = set()
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
         balances_known = is_period_valid and (before is None or reaches(before, period, nil))
@@ -141,8 +143,12 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                 yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
         valid_tables = [table for table in readable if table.path not in stopped]
         is_period_valid = len(valid_tables) == len(tables)
+        unknown -= closings.keys()
+        unknown |= {(table.slug, series) for table in readable for series in unknown_series(table)}
+        closings = {account: closing for account, closing in closings.items() if account not in unknown}
+        balances_known = balances_known and not unknown
         yield from _new_accounts(valid_tables, closings, balances_known=balances_known, before=before)
-        _record_closings(readable, closings, behind)
+        _record_closings(readable, closings, behind, nil)
         if is_period_valid:
             yield from _missing_accounts(tables, closings, nil)
         before = period
@@ -210,14 +216,14 @@ def _account_with_same_balance(flow: Flow, absent: Mapping[Account, _Closing]) -
 
 
 def _record_closings(
-    tables: Sequence[Resource], closings: _Closings, behind: Mapping[Account, Decimal]
+    tables: Sequence[Resource], closings: _Closings, behind: Mapping[Account, Decimal], nil: Nil
 ) -> None:
     """Record each account's closing; an account that a table omits keeps its balance."""
     for table in tables:
         for account, closing in closings.items():
-            if account[0] == table.slug:
+            if account[0] == table.slug and reaches(closing.until, table.period, nil, table.slug):
                 closings[account] = replace(closing, until=table.period)
-        for flow in carried_flows(table):
+        for flow in carried_flows(table) if table.table.lines else ():
             account = table.slug, flow.series
             closings[account] = _Closing(table, flow, table.period, behind=behind.get(account, ZERO))
 
@@ -234,6 +240,8 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
             continue
         closings[slug, series] = replace(closing, is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.slug == slug), tables[0])
+        if series in table.table.standing:
+            continue
         yield Finding.of(
             "balance-missing",
             Place(table.path),
@@ -267,10 +275,15 @@ def account_prefix(table: Resource, flow: Flow) -> str:
 
 def reaches(earlier: Period, later: Period, nil: Nil, slug: str = "") -> bool:
     """Return whether all periods between the two are declared 本期无."""
+    return first_gap(earlier, later, nil, slug) is None
+
+
+def first_gap(earlier: Period, later: Period, nil: Nil, slug: str) -> Period | None:
+    """Return the first period between the two that is not declared 本期无."""
     period = earlier.following
     while period < later and _is_nil(period, nil, slug):
         period = period.following
-    return period >= later
+    return period if period < later else None
 
 
 def _is_nil(period: Period, nil: Nil, slug: str) -> bool:

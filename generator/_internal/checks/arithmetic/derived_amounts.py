@@ -60,7 +60,8 @@ def closing_amounts(resource: Resource) -> dict[Key, Decimal]:
         keys, rows = table.keys(series_columns(item)), range(len(table))
         closed = table.column(_opening_and_closing(item)[1])
     # Of a ledger's series the last row counts.
-    return {keys[row]: closed[row] for row in rows if closed[row] is not None}
+    last = {**table.standing, **{keys[row]: closed[row] for row in rows if closed[row] is not None}}
+    return {key: amount for key, amount in last.items() if amount is not None}
 
 
 def _opening_and_closing(item: DisclosureItem) -> tuple[str, str]:

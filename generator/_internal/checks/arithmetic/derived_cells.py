@@ -8,7 +8,8 @@ from decimal import Decimal
 from itertools import groupby
 from typing import Any
 
-from generator._internal.checks.arithmetic.continuity import Nil, reaches
+from generator._internal.checks.arithmetic.balances import RunningBalance, unknown_series
+from generator._internal.checks.arithmetic.continuity import Nil, first_gap
 from generator._internal.checks.arithmetic.copied_entries import copied_entries
 from generator._internal.checks.arithmetic.derived_amounts import (
     Amounts,
@@ -21,6 +22,7 @@ from generator._internal.checks.arithmetic.derived_amounts import (
 )
 from generator._internal.checks.arithmetic.repeated_balances import repeated_balances, rows_like_balances
 from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
+from generator._internal.checks.arithmetic.unknown_openings import UnknownOpenings
 from generator._internal.checks.arithmetic.unnamed_transfers import unnamed_transfers
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.cross_table import CrossTotal
@@ -30,16 +32,16 @@ from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
 from generator._internal.model.table import ZERO
-from generator._internal.records.row_doubts import BESIDE_THE_ROWS, as_reminder
+from generator._internal.records.row_doubts import as_reminder
 
 
 def complete_package(package: Package, held: Container[str] = ()) -> Package:
     """Return ``package`` with its empty derived cells filled in.
 
-    A cell that cannot be computed is an error of its table. ``held`` are the paths of the tables that the
-    checks hold back.
+    A cell that cannot be computed is an error of its table, unless it is a ledger's balance after a gap.
+    ``held`` are the paths of the tables that the checks hold back.
     """
-    if not any(one.table.unstated or _has_empty_derived_cells(one) for one in package.resources):
+    if not any(one.table.unstated or one.table.unknown_columns or _is_idle(one) for one in package.resources):
         return package
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
@@ -60,7 +62,7 @@ class _Everything:
 
 def shortened_items(package: Package) -> frozenset[str]:
     """Return the items of which some table leaves derived cells empty."""
-    return frozenset(entry.item.name for entry in package.resources if _has_empty_derived_cells(entry))
+    return frozenset(entry.item.name for entry in package.resources if entry.table.unknown_columns)
 
 
 def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
@@ -94,8 +96,8 @@ def _derived_fields(item: DisclosureItem) -> list[Field]:
     return [field for field in item.schema.fields if field.is_derived]
 
 
-def _has_empty_derived_cells(resource: Resource) -> bool:
-    return any("" in resource.table.texts.get(field.name, ()) for field in _derived_fields(resource.item))
+def _is_idle(resource: Resource) -> bool:
+    return not resource.table.lines and resource.item.has_check(RunningBalance)
 
 
 def _complete_in_order(package: Package, held: Container[str] = ()) -> Iterator[tuple[Resource, Amounts]]:
@@ -132,20 +134,24 @@ def _complete_item(
     """Yield each completed table, its derived amounts, and whether other tables may build on it."""
     closings_by_slug: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
     last: dict[str, Resource] = {}
+    books = {resource.slug: UnknownOpenings(shown) for resource in resources}
     last_period_with_gaps = {
-        resource.slug: resource.period for resource in resources if _has_empty_derived_cells(resource)
+        resource.slug: resource.period for resource in resources if resource.table.unknown_columns
     }
     for resource in resources:
         if not _derived_fields(resource.item) or resource.is_forgotten:
             yield resource, {}, _has_readable_numbers(resource)
             continue
         until, balances = closings_by_slug.get(resource.slug, (resource.period, {}))
-        is_known = resource.slug in closings_by_slug and reaches(until, resource.period, nil, resource.slug)
-        openings = balances if is_known else {}
+        if gap := first_gap(until, resource.period, nil, resource.slug):
+            books[resource.slug].lose(gap)
+        openings = {} if gap else balances
         amounts = derive_amounts(resource, openings, others)
         derived = {field.name for field in _derived_fields(resource.item)}
         amounts = {cell_key: amount for cell_key, amount in amounts.items() if cell_key[0] in derived}
         completed = _completed(resource, amounts)
+        if resource.item.has_check(RunningBalance):
+            completed = books[resource.slug].explained(completed, openings)
         repeated = (*repeated_balances(resource, amounts), *copied_entries(resource, last.get(resource.slug)))
         last[resource.slug] = resource
         doubts = (*repeated, *unnamed_transfers(resource))
@@ -157,9 +163,12 @@ def _complete_item(
         is_reliable = _has_readable_numbers(resource) and not (
             repeated or (is_held and _is_contradicted(resource, amounts))
         )
+        if not is_reliable:
+            books[resource.slug].lose(resource.period)
         closing = closing_amounts(completed) if is_reliable else {}
         closings_by_slug[resource.slug] = resource.period, {**openings, **closing} if is_reliable else {}
-        if is_reliable and resource.period < last_period_with_gaps.get(resource.slug, resource.period):
+        is_whole = is_reliable and not (completed.table.unknown_columns and unknown_series(completed))
+        if is_whole and resource.period < last_period_with_gaps.get(resource.slug, resource.period):
             start = openings if completed.table.is_completed else {}
             carries = {key: amount - start.get(key, ZERO) for key, amount in closing.items()}
             completed = replace(completed, carries=carries)
@@ -183,15 +192,12 @@ def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
 def _has_readable_numbers(resource: Resource) -> bool:
     """Return whether every number of a table could be read; what is wrong in its words does not matter."""
     numbers = {field.name for field in resource.item.schema.fields if field.is_numeric}
-    return all(
-        not finding.is_error or (finding.place.column is not None and finding.place.column not in numbers)
-        for finding in resource.findings
-    )
+    return all(one.place.column is not None and one.place.column not in numbers for one in resource.errors)
 
 
 def _completed(resource: Resource, amounts: Amounts) -> Resource:
     """Return a resource with ``amounts`` in its empty cells, and an error for each unknown amount."""
-    if not _has_empty_derived_cells(resource):
+    if not resource.table.unknown_columns:
         return resource
     table = resource.table
     values: dict[str, Sequence[Any]] = dict(table.values)
@@ -203,7 +209,7 @@ def _completed(resource: Resource, amounts: Amounts) -> Resource:
         cells = {row: _typed(amount, field) for row, amount in found.items() if amount is not None}
         values[field.name] = [cells.get(row, value) for row, value in enumerate(values[field.name])]
         texts[field.name] = [str(cells.get(row, text)) for row, text in enumerate(written)]
-        if field.is_required:
+        if field.is_required and not resource.item.has_check(RunningBalance):
             findings += _underivable_findings(resource, field, [row for row in found if row not in cells])
         findings += _below_minimum_findings(resource, field, cells)
     balance, unstated = table.schema.name_of("balance"), table.unstated
@@ -222,11 +228,6 @@ def _typed(amount: Decimal, field: Field) -> Decimal | int:
 
 def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int]) -> Iterator[Finding]:
     """Yield an error for the first underivable cell of each series; the later cells depend on it."""
-    if rows and resource.table.unstated and not any(resource.table.texts[field.name]):
-        # The file need not have this column, and its other errors may be why the opening is unknown.
-        if all(one.code in BESIDE_THE_ROWS for one in resource.findings if one.is_error):
-            yield Finding.of("opening-missing", Place(resource.path, resource.table.lines[rows[0]]))
-        return
     keys = resource.table.keys(series_columns(resource.item))
     example = _("，例如 {example}").format(example=field.example) if field.example else ""
     for row in sorted({keys[row]: row for row in reversed(rows)}.values()):

@@ -5,7 +5,7 @@ The reader of tables asks the same where the file itself has its opening.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from decimal import Decimal
 
@@ -46,6 +46,20 @@ def rows_like_balances(resource: Resource, amounts: Amounts) -> Iterator[int]:
 def _reads_as_receipt(table: Table, row: int) -> bool:
     label, voucher = (table.texts.get(table.schema.name_of(role) or "") for role in ("lead", "voucher"))
     return bool(voucher and voucher[row]) or sounds_like_payment(label[row] if label else "")
+
+
+def possible_openings(resource: Resource, rows: Iterable[int]) -> Iterator[Finding]:
+    """Yield an error for each of ``rows`` that may be an opening; each begins an account without one."""
+    table, schema = resource.table, resource.table.schema
+    category, income = (schema.name_of(role) or "" for role in ("category", "income"))
+    asked = {finding.place.line for finding in resource.findings}
+    for row in rows if table.has_default(category) else ():
+        is_bare = table.column(category)[row] == schema.field_named(category).default
+        if is_bare and table.column(income)[row] and not _reads_as_receipt(table, row):
+            place = Place(resource.path, table.lines[row])
+            cells = {name: texts[row] for name, texts in table.texts.items()}
+            if place.line not in asked:
+                yield row_doubt(place, _("结余"), lines_with_category(cells, schema), Role.OPENING)
 
 
 def repeated_balances(resource: Resource, amounts: Amounts) -> Iterator[Finding]:

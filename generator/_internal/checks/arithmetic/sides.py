@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
+from generator._internal.checks.arithmetic.balances import RunningBalance, known_flows
 from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, rows_where
 from generator._internal.checks.figures import money
@@ -64,7 +64,7 @@ def _rows_with_right_balance(resource: Resource, rows: Sequence[int]) -> Sequenc
     if check := resource.item.check(RunningBalance):
         broken = {index for _series, index, _before in check.ledger(table).breaks()}
         return [index for index in rows if index not in broken]
-    flows = flows_of(resource)
+    flows = known_flows(resource)
     lines = {flow.line for flow in flows if flow.opening + flow.income - flow.expense != flow.closing}
     return [index for index in rows if table.lines[index] not in lines]
 

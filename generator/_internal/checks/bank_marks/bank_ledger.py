@@ -7,14 +7,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from decimal import Decimal
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.arithmetic.balances import RunningBalance, unknown_series
 from generator._internal.checks.bank_marks.lines import Line, LineKind, kind_of, total
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import LEDGER, Books, months_between
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.system.lazy_regex import lazy_regex
 
 _BANK = lazy_regex("银行|存款|信用社")
@@ -61,7 +61,14 @@ def undivided_months(books: Books) -> frozenset[Period]:
 
 def bank_months(books: Books) -> frozenset[Period]:
     """Return the months that can be held against the bank."""
-    return books.months - books.once(undivided_months)
+    unknown = {
+        month
+        for resource in filter(unknown_series, books.resources(LEDGER))
+        if not resource.table.lines
+        or any(opening is None for _entity, opening, _lines in _accounts(resource))
+        for month in months_between(resource.period.start, resource.period.end)
+    }
+    return books.months - books.once(undivided_months) - unknown
 
 
 def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
@@ -69,6 +76,8 @@ def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
     found: dict[str, dict[Period, LedgerMonth]] = {}
     for resource in books.resources(LEDGER):
         for entity, opening, lines in _accounts(resource):
+            if opening is None:
+                continue
             balance = opening
             for period in months_between(resource.period.start, resource.period.end):
                 month = found.setdefault(entity, {}).setdefault(period, LedgerMonth())
@@ -87,7 +96,7 @@ def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
     return found
 
 
-def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal, list[Line]]]:
+def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal | None, list[Line]]]:
     table, check, period = resource.table, resource.item.check(RunningBalance), resource.period
     if check is None:
         return
@@ -109,4 +118,8 @@ def _accounts(resource: Resource) -> Iterator[tuple[str, Decimal, list[Line]]]:
                 kind = kind or (LineKind.CASH if (day, amount) in drawn else kind)
                 lines.append(Line(day, amount, text, "", kind, row, line=row.line))
         at = first.index
-        yield first.role("entity"), ledger.balance[at] - ledger.income[at] + ledger.expense[at], lines
+        yield (
+            first.role("entity"),
+            known_sum((ledger.balance[at], ledger.expense[at] - ledger.income[at])),
+            lines,
+        )

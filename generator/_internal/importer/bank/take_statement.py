@@ -23,7 +23,12 @@ from generator._internal.audit.bank.bank_files import (
     stored_words,
 )
 from generator._internal.audit.bank.reconciliation import Reconciliation
-from generator._internal.checks.bank_marks.bank_ledger import LedgerMonth, bank_ledger, undivided_months
+from generator._internal.checks.bank_marks.bank_ledger import (
+    LedgerMonth,
+    bank_ledger,
+    bank_months,
+    undivided_months,
+)
 from generator._internal.checks.bank_marks.lines import (
     BankAccount,
     BankError,
@@ -146,6 +151,8 @@ def _change(
             "{month}的账没有分现金和银行，对不了账。请在账里加一列「账户」，每行写现金或银行，再交对账单"
         )
         raise BankError(problem.format(month=month.title))
+    if month := min(set(proved.months) - bank_months(books), default=None):
+        raise BankError(_("{month}的账算不出结余，请补好前面的账再交对账单").format(month=month.title))
     account = _account(books, files, export, proved, file)
     if Override.WHOLE not in file.overrides:
         _require_no_day_within(export, proved)

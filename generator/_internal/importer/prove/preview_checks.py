@@ -39,7 +39,7 @@ from generator._internal.tables.cell_findings import CellFinding
 
 _NO_SALT = "0" * 64
 # Errors only in a draft, where one word fixes them; published tables are not held back for them.
-_ERRORS_IN_DRAFTS = frozenset({"category-side"})
+_ERRORS_IN_DRAFTS = frozenset({"category-side", "balance-gap"})
 
 
 @frozen

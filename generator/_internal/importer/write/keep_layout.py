@@ -15,7 +15,7 @@ from generator._internal.formats.cells.text_file import detect_and_decode
 from generator._internal.formats.csv_text import rows_as_written, split_table
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import known_sum
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.table_reader import TableReader
 
@@ -56,7 +56,7 @@ def in_own_layout(table: Resource, canonical: bytes) -> bytes | None:
 
 def _edits(text: str, old: Resource, new: Resource) -> Iterator[_Edit]:
     """Yield an edit for each number that equals a changed figure: of its row, or outside the rows of any."""
-    in_rows: dict[int, dict[Decimal, Decimal]] = {line: {} for line in old.table.lines}
+    in_rows: dict[int, dict[Decimal | None, Decimal | None]] = {line: {} for line in old.table.lines}
     for name in sorted(derivable_columns(old.item)):
         for line, was, now in zip(
             old.table.lines, old.table.column(name), new.table.column(name), strict=True
@@ -71,13 +71,13 @@ def _edits(text: str, old: Resource, new: Resource) -> Iterator[_Edit]:
             yield _Edit(line, start, start + len(number), f"{amount:{grouping}.{places}f}")
 
 
-def _repeatable(table: Resource) -> Iterator[Decimal]:
+def _repeatable(table: Resource) -> Iterator[Decimal | None]:
     """Yield the figures that a title, a total or a closing row may state."""
     flows = flows_of(table)
     for accounts in (flows, *([flow] for flow in flows)):
-        yield sum((flow.opening + flow.income for flow in accounts), ZERO)
-        yield sum((flow.opening for flow in accounts), ZERO)
-        yield sum((flow.closing for flow in accounts), ZERO)
+        yield known_sum(one for flow in accounts for one in (flow.opening, flow.income))
+        yield known_sum(flow.opening for flow in accounts)
+        yield known_sum(flow.closing for flow in accounts)
     if check := table.item.check(RunningBalance):
         yield from check.ledger(table.table).balance
 

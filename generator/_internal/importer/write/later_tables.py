@@ -149,7 +149,7 @@ def _only_affected_items(package: Package, changes: Sequence[StagedTable]) -> Pa
 
 
 def _errors(package: Package, config: CountyConfig, as_of: date) -> Mapping[str, tuple[Resource, Finding]]:
-    """Return by path each table that is held back, with its first error."""
+    """Return by path each table that is held back or loses the balance, with its first error."""
     return _first_errors(check_village(package, config, as_of).package)
 
 
@@ -157,5 +157,5 @@ def _first_errors(checked: Package) -> Mapping[str, tuple[Resource, Finding]]:
     return {
         resource.path: (resource, error)
         for resource in checked.resources
-        if (error := next((finding for finding in resource.findings if finding.is_error), None))
+        if (error := next((f for f in resource.findings if f.is_error or f.code == "balance-gap"), None))
     }

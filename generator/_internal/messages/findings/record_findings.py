@@ -219,7 +219,7 @@ RECORDS: dict[str, Wording] = {
     "rows-missing": Wording(
         N_("只有表头，没有数据"),
         N_("请补上数据；本期没有的，请删去本文件，并在公开登记簿写「本期无」"),
-        example="finance/2026-02.csv 第 1 行",
+        example="finance_summary/2025Q4.csv 第 1 行",
     ),
     "rows-too-many": Wording(
         N_("超过 {limit} 行，没有读下去"),
@@ -277,6 +277,15 @@ RECORDS: dict[str, Wording] = {
         ),
         example="finance/2026-02.csv 第 2 行",
     ),
+    "balance-gap": Wording(
+        N_("{period}的账缺了或有错，从这一期起算不出结余，只公开收支"),
+        N_(
+            "请补好那一期的账；那一期没有收支的，用 cunwu register --nothing 登记；也可以在这一期最上面加一行「上月结转」，写上钱数"
+        ),
+        "warning",
+        at_desk=N_("请补好那一期的账，或登记「本期无」；也可以在这一期最上面加一行「上月结转」，写上钱数"),
+        example="finance/2026-01.csv | period=2025年12月",
+    ),
     "expenses-negative": Wording(
         N_("支出全是负数，照这样算，结余会越花越多"),
         N_("请去掉负号；确实都是退款或冲销的，请加上「余额」一列"),
@@ -318,7 +327,7 @@ RECORDS: dict[str, Wording] = {
     "cell-derived": Wording(
         N_("这一格空着，也算不出来：不知道前面是多少"),
         N_("请先补上前面缺的，或改好前面有错的那一期；从这里开始的，写上这一格{example}"),
-        example="finance/2026-02.csv 第 7 行「结余」 | example=，例如 616120.38",
+        example="finance_summary/2025Q4.csv 第 3 行「金额」 | example=，例如 18000.00",
     ),
     "cell-enum": Wording(
         N_("「{value}」不在可选的内容里"),

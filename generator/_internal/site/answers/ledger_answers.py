@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 
-from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of
+from generator._internal.checks.arithmetic.balances import RunningBalance, flows_of, no_balance_text
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.figures import change, number
 from generator._internal.site.answers.ledger_wording import (
@@ -72,6 +72,7 @@ def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> An
     """Return the answer that leads the ledgers of one period: their income and expense."""
     wording, period = _period_wording(village_data, resources), resources[-1].period
     books, month = wording.books, wording.flows("month", period.title)
+    month = month.noting([no_balance_text(*resources)])
     before = [one for one in previous(village_data, resources[-1]) if one.path in village_data.summaries]
     if month.end == period.end and can_compare(village_data, resources, before):
         spent = [one.total("expense") for one in (books, Ledgers(village_data, before))]
@@ -86,22 +87,29 @@ def largest_answers(village_data: VillageData, resources: Sequence[Resource]) ->
     return _period_wording(village_data, resources).largest("largest", resources[-1].period.title)
 
 
+def _left(wording: str, balance: Decimal | None, resources: Sequence[Resource], **names: str) -> str:
+    """Return the sentence on a balance, or why there is none."""
+    return no_balance_text(*resources) if balance is None else wording.format(amount=yuan(balance), **names)
+
+
 def balance_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
     """Return what is left at the end of the ledgers of one period."""
     books, base = Ledgers(village_data, resources), _period_wording(village_data, resources).base
     last = _last_day(village_data, resources)
     span = _("截至{day}").format(day=day(last)) if last else base.span
-    closing, remarks = books.by_entity("closing"), _balance_remarks(village_data, resources)
-    total = sum(closing.values(), ZERO)
+    closing, remarks = books.closings(), _balance_remarks(village_data, resources)
+    total = known_sum(closing.values())
     answer = LedgerWording(books, base._replace(span=span, remarks=remarks), "").answer(
         "balance",
         _("账上还有多少钱？"),
-        _("账上结余 {amount}。").format(amount=yuan(total)),
+        _left(_("账上结余 {amount}。"), total, resources),
         _("账上还有"),
         total,
     )
     lines = tuple(
-        money_line(translate_term(entity), value) for entity, value in closing.items() if len(closing) > 1
+        money_line(translate_term(entity), value)
+        for entity, value in closing.items()
+        if len(closing) > 1 and value is not None
     )
     return answer._replace(lines=lines, lines_title=_("各本账的结余") if lines else "")
 
@@ -109,12 +117,12 @@ def balance_answer(village_data: VillageData, resources: Sequence[Resource]) -> 
 def entity_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
     """Yield what each of several entities has left at the end of the ledgers of one period."""
     books = Ledgers(village_data, resources)
-    closing = books.by_entity("closing")
+    closing = books.closings()
     wording = LedgerWording(books, balance_answer(village_data, resources), "")
     for entity, value in closing.items() if len(closing) > 1 else ():
         name = translate_term(entity)
         question, heading = _("{entity}账上还有多少钱？"), _("{entity}账上还有")
-        text = _("{entity}账上结余 {amount}。").format(entity=name, amount=yuan(value))
+        text = _left(_("{entity}账上结余 {amount}。"), value, resources, entity=name)
         yield wording.answer(
             f"entity_balance/{entity}", question.format(entity=name), text, heading.format(entity=name), value
         )
@@ -124,7 +132,7 @@ def account_balances(village_data: VillageData, resources: Sequence[Resource]) -
     """Yield what is left in cash, and what in the bank, at the end of the ledgers of one period."""
     if any(one.table.has_default(one.table.schema.name_of("account")) for one in resources):
         return
-    closing: dict[str, dict[str, Decimal]] = {}
+    closing: dict[str, dict[str, Decimal | None]] = {}
     for resource in resources:
         by, name_of = (
             (resource.item.check(RunningBalance) or RunningBalance()).by,
@@ -135,18 +143,18 @@ def account_balances(village_data: VillageData, resources: Sequence[Resource]) -
             series = dict(zip(by, map(str, flow.series), strict=True))
             shares = closing.setdefault(series[name_of("account") or ""], {})
             entity = series.get(name_of("entity") or "", "")
-            shares[entity] = shares.get(entity, ZERO) + factor * flow.closing
+            shares[entity] = known_sum((shares.get(entity, ZERO), known_sum([flow.closing], factor)))
     wording = LedgerWording(Ledgers(village_data, resources), balance_answer(village_data, resources), "")
     for account, shares in closing.items():
-        name, value = translate_term(account), sum(shares.values(), ZERO)
+        name, value = translate_term(account), known_sum(shares.values())
         question = _("{account}还有多少钱？").format(account=name)
-        text = _("{account}结余 {amount}。").format(account=name, amount=yuan(value))
-        yield with_shares(wording.answer(f"account_balance/{account}", question, text, name, value), shares)
+        text = _left(_("{account}结余 {amount}。"), value, resources, account=name)
+        known = {entity: share for entity, share in shares.items() if share and value is not None}
+        yield with_shares(wording.answer(f"account_balance/{account}", question, text, name, value), known)
     if closing and not any(_CASH in account for account in closing):
         question = _("{account}还有多少钱？").format(account=_(_CASH))
-        text = _("公开的账里没有单列现金。账上结余 {amount}。").format(
-            amount=yuan(wording.books.total("closing"))
-        )
+        total = known_sum(wording.books.closings().values())
+        text = _left(_("公开的账里没有单列现金。账上结余 {amount}。"), total, resources)
         yield wording.answer(f"account_balance/{_CASH}", question, text, "", None)
 
 

@@ -9,7 +9,7 @@ from functools import cached_property
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.declared.declared_answers import shares_sentence
 from generator._internal.site.answers.figures import unrounded
@@ -45,11 +45,19 @@ class Ledgers:
         self._summaries = [(summary, money_factor(summary.unit) or 1) for summary in summaries]
 
     def by_entity(self, figure: str) -> dict[str, Decimal]:
-        """Return each entity's sum of one figure of ``EntityTotals``."""
+        """Return each entity's sum of income or expense."""
         sums: dict[str, Decimal] = {}
         for summary, factor in self._summaries:
             for account in summary.accounts:
                 sums[account.entity] = sums.get(account.entity, ZERO) + factor * getattr(account, figure)
+        return sums
+
+    def closings(self) -> dict[str, Decimal | None]:
+        """Return what each entity has left in ledgers of one period; None where that is unknown."""
+        sums: dict[str, Decimal | None] = {}
+        for summary, factor in self._summaries:
+            for one in summary.accounts:
+                sums[one.entity] = known_sum((sums.get(one.entity, ZERO), known_sum([one.closing], factor)))
         return sums
 
     def total(self, figure: str) -> Decimal:

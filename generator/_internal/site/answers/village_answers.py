@@ -350,7 +350,9 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
             village_data, [one for one in ledgers if one.period == resource.period][::-1]
         )
         question = _("{period}末账上有多少钱？").format(period=resource.period.title)
-        balance = balance._replace(asked=(question, *balance.asked[1:]), heading=_("当时账上有"))
+        balance = balance._replace(
+            asked=(question, *balance.asked[1:]), heading=balance.heading and _("当时账上有")
+        )
         yield _dated(balance, resource.period.text)
     years = list(dict.fromkeys(resource.period.end.year for resource in ledgers))
     for age, year in enumerate(years[1:], 1):

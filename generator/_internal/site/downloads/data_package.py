@@ -147,6 +147,7 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
         if field.is_optional and field.name in table.texts
     ]
     suffix = f"-with-{'-'.join(chosen)}" if chosen else ""
+    suffix += "-partial" if table.unknown_columns else ""
     return f"schema-{item.name}{since}{f'-{number}' if number else ''}{suffix}".replace("_", "-")
 
 
@@ -154,6 +155,12 @@ def _entry(
     item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0
 ) -> PackageEntry:
     schema_json = _schema_of(table.schema, tuple(table.texts))
+    if table.unknown_columns:
+        descriptor = json.loads(schema_json)
+        for field in descriptor["fields"]:
+            if field["name"] in table.unknown_columns:
+                field.get("constraints", {}).pop("required", None)
+        schema_json = schema_text(descriptor)
     return PackageEntry(
         _resource_properties(name, file, title), schema_json, _schema_name(item, table, number)
     )

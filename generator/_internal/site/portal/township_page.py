@@ -79,7 +79,7 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
                     until,
                     str(own.income),
                     str(own.expense),
-                    str(own.closing),
+                    "" if own.closing is None else str(own.closing),
                 )
                 books.append(NewestBooks(*cells + shared))
     return books
@@ -88,6 +88,11 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
 def total_of(books: Sequence[NewestBooks], figure: str) -> Decimal:
     """Return the sum of one figure over a village's entities."""
     return sum((Decimal(getattr(entry, figure)) for entry in books), ZERO)
+
+
+def balance_of(books: Sequence[NewestBooks]) -> str:
+    """Return what a village has left, rounded; "" if that is unknown."""
+    return rounded_amount(total_of(books, "closing")) if books and all(one.closing for one in books) else ""
 
 
 def township_pages(
@@ -198,7 +203,7 @@ def _card(village: VillageSummary) -> VillageCard:
     if not books:
         lines = (_("还没有公开的账"),)
         return VillageCard(village.name, url, note, lines=lines, cautions=lines)
-    balance, told = rounded_amount(total_of(books, "closing")), tuple(book_lines(books))
+    balance, told = balance_of(books), tuple(book_lines(books))
     return VillageCard(
         village.name,
         url,
@@ -213,7 +218,7 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
     """Yield the sentences on a village's newest ledger."""
     period, until = Period.parse(books[0].period).title, max(entry.until for entry in books)
     yield _("截至{day}").format(day=day(date.fromisoformat(until))) if until else period
-    if len(books) > 1:
+    if len(books) > 1 and balance_of(books):
         parts = (f"{translate_term(one.entity)} {rounded_amount(Decimal(one.closing))}" for one in books)
         yield _("，").join(parts)
     yield from _omissions(books)
@@ -223,6 +228,8 @@ def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
 
 
 def _omissions(books: Sequence[NewestBooks]) -> Iterator[str]:
+    if not balance_of(books):
+        yield _("不知道期初有多少钱，算不出结余")
     if books[0].is_partial:
         yield _("这一期还有别的表，未计入。")
     if books[0].left_out:

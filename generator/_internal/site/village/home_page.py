@@ -268,7 +268,7 @@ def _cards(year: int, summaries: list[LedgerSummary]) -> Iterator[MoneyCard]:
             entity=translate_term(entity_totals.entity),
             income=amount(factor * entity_totals.income),
             expense=amount(factor * entity_totals.expense),
-            closing=amount(factor * entity_totals.closing),
+            closing=_("算不出") if entity_totals.closing is None else amount(factor * entity_totals.closing),
             sentence=entity_sentence(year, entity_totals, summaries),
         )
 

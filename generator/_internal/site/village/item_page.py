@@ -242,8 +242,8 @@ def _entity_charts(summaries: list[LedgerSummary], entity: str) -> Iterator[BarC
 def _series(summaries: list[LedgerSummary], entity: str, figure: str) -> Iterator[tuple[str, Decimal]]:
     for summary in summaries:
         for entity_totals in summary.accounts:
-            if entity_totals.entity == entity:
-                yield summary.resource.period.title, getattr(entity_totals, figure)
+            if entity_totals.entity == entity and (value := getattr(entity_totals, figure)) is not None:
+                yield summary.resource.period.title, value
 
 
 def category_lines(

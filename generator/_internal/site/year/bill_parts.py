@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from generator._internal.messages import _, translate_term
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.ledger_payments import Payment
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.answers.time_spans import previous
@@ -84,7 +84,11 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
         EntityPart(
             translate_term(own.entity),
             (
-                *([(_("期初"), amount(own.opening))] if own.opening + own.change == own.closing else []),
+                *(
+                    [(_("期初"), amount(own.opening))]
+                    if own.opening is not None and own.opening + own.change == own.closing
+                    else []
+                ),
                 (translate_term(summaries[-1].income), amount(own.income)),
                 (translate_term(summaries[-1].expense), amount(own.expense)),
                 *([(_("内部转账净额"), amount(own.moved))] if own.moved else []),
@@ -92,7 +96,7 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
                     (label, amount(value))
                     for label, value in passing_lines(passing_sums(summaries, own.entity))
                 ),
-                (_("期末"), amount(own.closing)),
+                *([(_("期末"), amount(own.closing))] if own.closing is not None else []),
             ),
         )
         for own in accounts
@@ -100,7 +104,7 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
 
 
 def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -> tuple[tuple[str, str], ...]:
-    """Return (label, figure) from the first opening to the last closing balance.
+    """Return (label, figure) from the first opening to the last closing balance, if that is known.
 
     Where a period between them is missing, or the figures do not add up, only the last line is returned.
     The first line is what the period before closed with, even if books have come or gone since.
@@ -110,19 +114,21 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     net, moved = sum((t.income - t.expense for t in totals), ZERO), sum((t.moved for t in totals), ZERO)
     before = summaries[0].resource.period.start - timedelta(days=1)
     last = village_data.covered_until(summaries[-1].resource)
-    if not summaries[-1].accounts:
+    first, left = totals[0].opening, totals[-1].closing
+    if not summaries[-1].accounts or left is None:
         return ()
     closing = _("{day}账上有").format(day=day(last)) if last else _("期末")
     has_gap = any(a.resource.period.following != b.resource.period for a, b in pairwise(summaries))
-    joined = sum((b.opening - a.closing for a, b in pairwise(totals)), ZERO)
-    if has_gap or totals[0].opening + joined + sum(t.change for t in totals) != totals[-1].closing:
-        return ((closing, yuan(totals[-1].closing)),)
+    joined = known_sum((*(t.opening for t in totals[1:]), known_sum((t.closing for t in totals[:-1]), -1)))
+    if has_gap or first is None or joined is None or first + joined + sum(t.change for t in totals) != left:
+        return ((closing, yuan(left)),)
     closing = _("{day}账上有").format(day=month_day(last)) if last else closing
     since = month_day(before) if before.year == summaries[-1].resource.period.end.year else _("上年底")
     earlier = [] if summaries[0].resource.position else previous(village_data, summaries[0].resource)
     summary = village_data.summaries.get(earlier[0].path) if len(earlier) == 1 else None
-    opening = in_yuan(summary).closing if summary is not None and summary.accounts else totals[0].opening
-    joined += totals[0].opening - opening
+    opening = in_yuan(summary).closing if summary is not None and summary.accounts else None
+    opening = first if opening is None else opening
+    joined += first - opening
     change = _("＋ 期初多出的（如并入的账）") if joined > 0 else _("－ 期初少了的（如没有再列的账）")
     surplus = _("＋ 收的比花的多") if net > 0 else _("－ 花的比收的多")
     return (
@@ -131,7 +137,7 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
         (surplus if net else _("＋ 收支相抵"), yuan(abs(net))),
         *((label, yuan(value)) for label, value in passing_lines(passing_sums(summaries))),
         *([(_("＋ 内部转账净额"), yuan(moved))] if moved else []),
-        (_("＝ {what}").format(what=closing), yuan(totals[-1].closing)),
+        (_("＝ {what}").format(what=closing), yuan(left)),
     )
 
 

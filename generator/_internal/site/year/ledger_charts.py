@@ -17,7 +17,7 @@ from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.remarks.caveats import partial_periods
-from generator._internal.site.ledger_summary import FIGURES, EntityTotals, LedgerSummary, by_period
+from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, added_up, by_period
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
 from generator._internal.site.village_data import VillageData
 
@@ -101,9 +101,7 @@ def in_yuan(summary: LedgerSummary, accounts: Sequence[EntityTotals] | None = No
     accounts = summary.accounts if accounts is None else accounts
     if factor == 1 and len(accounts) == 1:
         return accounts[0]
-    sums = (factor * sum((getattr(one, name) for one in accounts), ZERO) for name in FIGURES)
-    entity = accounts[0].entity if len(accounts) == 1 else ""
-    return EntityTotals(entity, *sums)
+    return added_up(accounts[0].entity if len(accounts) == 1 else "", accounts, factor)
 
 
 def short_title(period: Period) -> str:
@@ -134,13 +132,16 @@ def balance_line(
 ) -> BalanceLine | None:
     """Return the line of one ledger's newest balances; ``summaries`` are oldest first.
 
-    None for fewer than two periods, and for a ledger that counts no money.
+    None for fewer than two periods, for a ledger that counts no money, and without a newest balance.
     """
-    periods = periods_of([summary for summary in summaries if summary.accounts and is_in_money(summary)])
+    ledgers = by_period(summary for summary in summaries if summary.accounts and is_in_money(summary))
+    periods = periods_of([summary for summary in ledgers if in_yuan(summary).closing is not None])
     known = [summary for _period, summary in periods if summary is not None]
     if len(known) < 2:
         return None
-    opening, closing = in_yuan(known[0]).opening, in_yuan(known[-1]).closing
+    opening, closing = in_yuan(known[0]).opening, in_yuan(ledgers[-1]).closing
+    if opening is None or closing is None:
+        return None
     values = [opening, *(in_yuan(summary).closing if summary else None for _period, summary in periods)]
     stated = [value for value in values if value is not None]
     top = max(*stated, ZERO)
@@ -173,7 +174,7 @@ def _comparison(ledgers: Sequence[LedgerSummary], since: str) -> str:
     everyone, steady = set[str]().union(*entities), entities[0].intersection(*entities)
     for compared in (everyone, steady):
         if compared and not sum(_joined(before, after, compared) for before, after in pairwise(ledgers)):
-            difference = _totals_of(ledgers[-1], compared).closing - _totals_of(ledgers[0], compared).opening
+            difference = _rise(ledgers[0], ledgers[-1], compared)
             wording = "{change}" if compared is everyone else _("不算中途并入或没有再列的账，{change}")
             return wording.format(change=_change(difference, since))
     return _("中途有账并入或没有再列，前后不好比")
@@ -186,7 +187,14 @@ def _joined(before: LedgerSummary, after: LedgerSummary, entities: set[str]) -> 
         entities = entities - (
             {one.entity for one in before.accounts} & {one.entity for one in after.accounts}
         )
-    return _totals_of(after, entities).opening - _totals_of(before, entities).closing
+    return -_rise(after, before, entities)
+
+
+def _rise(opened: LedgerSummary, closed: LedgerSummary, entities: set[str]) -> Decimal:
+    """Return the closing of one ledger on the line less the opening of another."""
+    opening, closing = _totals_of(opened, entities).opening, _totals_of(closed, entities).closing
+    assert opening is not None and closing is not None
+    return closing - opening
 
 
 def _totals_of(ledger: LedgerSummary, entities: set[str]) -> EntityTotals:

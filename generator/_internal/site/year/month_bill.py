@@ -79,7 +79,7 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
             if sums
         ),
         year=ListLink(_("{year}年的账单").format(year=year), "", None, url) if url else None,
-        balance=rounded_amount(total.closing),
+        balance="" if total.closing is None else rounded_amount(total.closing),
         is_earlier=village_data.items[resource.item.name][-1].period > resource.period,
     )
 

@@ -365,8 +365,8 @@ def _averages(
     figures = [(translate_term(newest.income), year.income), (translate_term(newest.expense), year.expense)]
     last = village_data.covered_until(newest.resource)
     is_whole = is_complete(village_data, _files(year, {_months(newest.resource.period)}))
-    if last is not None and newest.accounts and is_whole:
-        figures.append((_("{day}账上有").format(day=month_day(last)), in_yuan(newest).closing))
+    if last is not None and newest.accounts and is_whole and (left := in_yuan(newest).closing) is not None:
+        figures.append((_("{day}账上有").format(day=month_day(last)), left))
     if debts is not None and debts.value is not None and debts.unit == YUAN and not debts.remarks:
         figures.append((debts.heading, debts.value))
     for label, value in figures:

@@ -68,12 +68,12 @@ def group_message(data: VillageData, resource: Resource, address: str) -> GroupM
     remarks = list(filter(None, ("" if view.rules else view.remark, *(answer.remarks if answer else ()))))
     if answer is not None and text.rstrip("。") in answer.with_details:
         text = ""
-    balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill else ""
+    balance = " ".join(bill.equation[-1]).lstrip("＝= ") if bill and bill.equation else ""
     days = [(one.note, one.title) for one in week_lines(data) if one.last and not names_somebody(one.title)]
     is_demo, rest = data.config.settings.is_demo, len(lines) - _MOST_LINES
     points = {
         "title": title,
-        "sentences": [] if bill else sentences,
+        "sentences": [] if balance else sentences,
         "text": text,
         "linesTitle": lines_title,
         "lines": [{"label": label, "figure": figure} for label, figure in lines],
@@ -122,7 +122,7 @@ def _lines(
 
 
 def _head(answer: Answer | None, bill: MonthBill | None, balance: str) -> dict[str, object]:
-    if bill is not None:
+    if bill is not None and bill.balance:
         tiles = [{"label": side.label, "figure": side.figure, "tone": side.tone} for side in bill.sides]
         heading = _("当时账上有") if bill.is_earlier else _("账上还有")
         return {"heading": heading, "figure": bill.balance, "below": [balance], "tiles": tiles}

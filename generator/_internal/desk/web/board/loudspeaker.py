@@ -25,13 +25,13 @@ def loudspeaker_text(
     summary = village_data.summaries[resource.path]
     total = in_yuan(summary)
     balance = next(one for one in resource_answers(village_data, resource) if one.name == "balance")
-    left = _("{span}，账上还有{amount}。").format(span=balance.span, amount=_about(total.closing))
+    left = _("{span}，账上还有{amount}。")
     opening = [
         _("各位村民请注意，现在播报{village}{span}的{item}。").format(
             village=village_data.village.name, span=bill.answer.span, item=translate_term(resource.item.title)
         ),
         _("收入{income}，支出{expense}。").format(income=_about(total.income), expense=_about(total.expense)),
-        left,
+        *([] if total.closing is None else [left.format(span=balance.span, amount=_about(total.closing))]),
         *bill.answer.remarks,
     ]
     closing = _("每一笔都能在村务公开网页上看到，有疑问请向村里提出。")

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
+from generator._internal.checks.arithmetic.balances import no_balance_text
 from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_village import check_village
@@ -299,6 +300,10 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
     )
     if resource.path not in village.summaries:
         return _Opening(doubted=gaps)
+    if why := no_balance_text(resource):
+        return _Opening((), gaps, (why,))
+    if last is not None and no_balance_text(last):
+        return _Opening((), gaps, (_("上一期算不出结余，上期结余未核对"),))
     if last is None or last.period.end != _eve_of(village, resource):
         return _Opening((), gaps, (_("没有上一期的账，上期结余未核对"),))
     openings = {flow.series: flow.opening for flow in flows if flow.opening}

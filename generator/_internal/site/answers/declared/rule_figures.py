@@ -18,7 +18,7 @@ from generator._internal.model.answer_rule import (
 )
 from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import known_sum
 from generator._internal.site.answers.answer_rows import ALL, AnswerRows, has_doubtful_total
 from generator._internal.site.answers.declared.single_rows import told_apart, with_their_rows
 from generator._internal.site.answers.document_names import document_span
@@ -128,9 +128,8 @@ class RuleFigures:
             summary = self.village.summaries.get(resource.path)
             if summary is None or len(rows.rows) < len(resource.table):
                 return None
-            return number(
-                sum((getattr(account, operation) for account in summary.accounts), ZERO), summary.unit
-            )
+            total = known_sum(getattr(account, operation) for account in summary.accounts)
+            return None if total is None else number(total, summary.unit)
         return figure_of(rows, name, operation)
 
     def phrases(self, sentences: Sequence[Sentence], rows: Rows) -> list[str]:

@@ -14,14 +14,14 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import ZERO
+from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.figures import Rows, figure_of, number
 from generator._internal.site.answers.time_spans import files_by_period
 from generator._internal.site.parts.number_text import YUAN
 from generator._internal.site.village_data import VillageData
 
 # By account, the period in which it was last seen and what it closed with, in 元.
-_LastSeen = dict[Series, tuple[Period, Decimal]]
+_LastSeen = dict[Series, tuple[Period, Decimal | None]]
 _PERIOD = attrgetter("period")
 _MOST_NAMED = 3
 # A row of an itemised table, such as a debt: the table, the row's index, and what it closed with.
@@ -100,6 +100,10 @@ def _entry_name(resource: Resource, index: int) -> str:
 
 def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     """Return one remark on all ``left_out_accounts``."""
+    seen = village_data.once(_last_seen, ledger.item.name).get(ledger.period, {})
+    gone = {name: left for name, (period, left) in seen.items() if period != ledger.period and left != 0}
+    if None in gone.values():
+        return [_("这一期没有{entity}的账，未计入。").format(entity=_("、").join(map(_named, gone)))]
     if not (accounts := left_out_accounts(village_data, ledger)):
         return []
     periods = {period for _name, period in accounts}
@@ -150,10 +154,16 @@ def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastS
             for table in published
             for flow in flows_of(table)
         ]
-        closings: dict[Series, Decimal] = {}
+        closings: dict[Series, Decimal | None] = {}
         for flow, factor in flows:
-            closings[flow.series] = closings.get(flow.series, ZERO) + factor * flow.closing
-        for opening in [factor * flow.opening for flow, factor in flows if flow.series not in seen]:
+            closings[flow.series] = known_sum(
+                (closings.get(flow.series, ZERO), known_sum([flow.closing], factor))
+            )
+        for opening in [
+            factor * flow.opening
+            for flow, factor in flows
+            if flow.series not in seen and flow.opening is not None
+        ]:
             former = (name for name, last in seen.items() if name not in closings and last[1] == opening)
             if (name := next(former, None)) is not None:
                 del seen[name]

@@ -412,8 +412,10 @@ def _equations(
     before = day_beside(resource.period.start - timedelta(days=1), resource.period.end.year)
     closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
     for entity_totals in summary.accounts:
+        ends = entity_totals.opening, entity_totals.closing
+        opened, left = (_("算不出") if end is None else amount(end) for end in ends)
         rows = [
-            (_("上期结余（{day}）").format(day=before), amount(entity_totals.opening)),
+            (_("上期结余（{day}）").format(day=before), opened),
             (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(entity_totals.income)),
             (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(entity_totals.expense)),
         ]
@@ -424,9 +426,7 @@ def _equations(
         rows += ((label, amount(value / (factor or 1))) for label, value in lines)
         if entity_totals.moved:
             rows.append((_("＋ 内部转账净额"), amount(entity_totals.moved)))
-        yield Equation(
-            translate_term(entity_totals.entity), tuple(rows), (closing, amount(entity_totals.closing))
-        )
+        yield Equation(translate_term(entity_totals.entity), tuple(rows), (closing, left))
 
 
 def _header_fields(resource: Resource) -> tuple[tuple[str, str], ...]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.checks.arithmetic.balances import no_balance_text
 from generator._internal.checks.calendar.dates import Stages
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
@@ -49,7 +50,10 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
 def unchecked_of(resource: Resource) -> str:
     """Return what a short ledger gives no means to check."""
     table, said = resource.table, []
-    if table.schema.name_of("balance") in table.unstated:
+    if why := no_balance_text(resource):
+        # The village's ledger has it in its answer.
+        said.append("" if resource.item.is_ledger else why)
+    elif table.schema.name_of("balance") in table.unstated:
         said.append(_("这里的结余是按收支算出的。"))
     if not is_classified(resource) and len(set(table.keys(table.schema.rows.accounts or ()))) > 1:
         said.append(_("没有写类别的各笔都算作收支，账户之间转的钱也在内。"))
