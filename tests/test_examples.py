@@ -42,9 +42,10 @@ def test_every_code_has_exactly_one_home():
 
     on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
     of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/checks/test_links.py
-    after_upgrading = ["shown-doubt"]  # tests/released/test_misread_tables.py
+    # tests/released/test_misread_tables.py, tests/publish/test_kept_versions.py
+    of_shown = ["shown-doubt", "shown-withdrawn"]
 
-    assert sorted([*folders, *MAKERS, *on_request, *of_links, *after_upgrading]) == sorted(others)
+    assert sorted([*folders, *MAKERS, *on_request, *of_links, *of_shown]) == sorted(others)
 
 
 @pytest.mark.parametrize("code", examples("bad", ()))

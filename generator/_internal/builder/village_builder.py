@@ -61,6 +61,9 @@ from generator._internal.site.village_data import VillageData, check_with_correc
 from generator._internal.system.gc_pause import gc_paused
 from generator._internal.system.packed_text import digest_of
 
+# A build only counts warnings, but these say why something is not on the site.
+_TOLD_WARNINGS = ("display-endless", "shown-withdrawn")
+
 
 class VillageBuilder:
     """Builds villages, one after the other; made once per process."""
@@ -209,7 +212,7 @@ def _built_site(
         summary=pack_summary(village_data.village, details, village_data.checked_village.as_of),
         errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
-        reminders=[masked(finding) for finding in findings if finding.code == "display-endless"],
+        reminders=[masked(finding) for finding in findings if finding.code in _TOLD_WARNINGS],
         receipts=digest.receipts,
         root=root_hash,
         records=digest.records,

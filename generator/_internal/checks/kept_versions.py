@@ -10,6 +10,8 @@ from generator._internal.checks.check_village import CheckedVillage, check_table
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.file_versions import committed_version
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import Package, Resource
 from generator._internal.records.dropped_texts import drops_a_text
@@ -44,16 +46,26 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
         changed -= {one.path for one in stopped}
         earlier = {one.path: old for one in stopped if (old := _shown_version(one, shown, reader, config))}
         tried = check(files | earlier)
-        for path, old in earlier.items():
-            if tried[path].is_held_back:
-                continue
-            if _errors(judged[path]) <= _errors(tried[path]):
-                # The change brings no error of its own: the shown version disagrees in the same way.
-                files[path] = replace(files[path], was_shown=True)
-            elif not drops_a_text(old, files[path].committed or b""):
-                files[path] = replace(old, waiting=judged[path].findings)
+        for one in stopped:
+            files[one.path] = _chosen(files[one.path], one, earlier.get(one.path), tried[one.path])
         judged = check(files)
     return replace(package, resources=tuple(judged.values()))
+
+
+def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked: Resource) -> Resource:
+    """Return which to show of a ``file`` with errors and its ``old`` version; or the file, withheld."""
+    if old is None:
+        why = _("这份克隆里没有它（是浅克隆，或清除过个人信息）")
+    elif old_checked.is_held_back:
+        why = _("它也通不过现在的检查")
+    elif _errors(checked) <= _errors(old_checked):
+        # The change brings no error of its own: the shown version disagrees in the same way.
+        return replace(file, was_shown=True)
+    elif drops_a_text(old, file.committed or b""):
+        why = _("这次还删改了文字或票据，可能是要去掉姓名")
+    else:
+        return replace(old, waiting=checked.findings)
+    return replace(file, findings=(*file.findings, Finding.of("shown-withdrawn", Place(file.path), why=why)))
 
 
 def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:

@@ -108,7 +108,7 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
                 if then.keys() <= held.keys() - {path}:
                     held, folded[path] = then, new
                     steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
-        findings = [f for r in held.values() if record_name(r) in published for f in r.findings]
+        findings = [f for r in held.values() if record_name(r) in published for f in r.errors]
         leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
         findings += (leak for leak in leaks if record_of(leak.place.file) in published)
     shown = [r for r in resources if not r.is_held_back and published.get(record_name(r)) == r.sha256]
@@ -116,7 +116,12 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
         tuple(steps),
         tuple(finding for finding in findings if finding.is_error),
         tuple(_reread(shown, logged)),
-        tuple(finding for r in resources for finding in r.findings if finding.code == "shown-doubt"),
+        tuple(
+            f
+            for r in resources
+            for f in r.findings
+            if f.code == "shown-doubt" or (f.is_error and not r.errors)
+        ),
     )
 
 

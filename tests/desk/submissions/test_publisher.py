@@ -291,14 +291,14 @@ def test_a_list_that_a_purge_changed_is_shown_again_once_it_is_handed_in_unchang
     desk = Desk(county.desk.root, county.desk.home)
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     which = {"village": "qingshi", "item": "subsidy", "stem": Path(LIST_NAME).stem}
-    assert "暂停公开" in clerk.get("/").text
+    assert "待更正" in clerk.get("/").text
 
     address = hand_in(clerk, clerk.follow(clerk.post("/works/correction", which)), reason="清除了姓名").onward
     assert supervisor.get(address).status == 200
     supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
     settled(desk)
 
-    assert "暂停公开" not in clerk.get("/").text and county.is_in_step()
+    assert "待更正" not in clerk.get("/").text and county.is_in_step()
     assert "不用再交" in clerk.follow(clerk.post("/works/correction", which)).text
 
 

@@ -120,11 +120,11 @@ def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
 @in_county(lean_git_county)
 def test_a_withheld_month_says_why_and_opens_for_correction(desk: Desk, county: Path):
     clerk = desk.person("clerk")
-    assert "暂停公开" not in clerk.get("/").text
+    assert "待更正" not in clerk.get("/").text
     path = county / "content" / QINGSHI / "finance/2026-09.csv"
     path.write_text(path.read_text("utf-8").replace("612903.18", "612993.18"), "utf-8")
 
-    assert re.search("2026年9月 财务收支：暂停公开 .*612,?993.18.* 去更正", banner(clerk, "/?month=2026-03"))
+    assert re.search("2026年9月 财务收支：待更正 .*612,?993.18.* 去更正", banner(clerk, "/?month=2026-03"))
     form = {"village": "qingshi", "item": "finance", "stem": "2026-09"}
     assert clerk.post("/works/correction", form | {"stem": "../../zhuyuan/finance/2026-08"}).status == 422
     clerk.follow(clerk.post("/works/correction", form))

@@ -71,7 +71,7 @@ def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_be
     assert "上期结余是 99,000.18，而最近公开的2026年9月结余是 612,903.18" in supervisor.get(address).text
     assert approve(supervisor, address).status == 302
 
-    warning = "已经公开的「2026年11月 财务收支」就接不上，会暂停公开"
+    warning = "已经公开的「2026年11月 财务收支」就接不上"
     assert warning in supervisor.get(nil).text
     assert approve(supervisor, nil).status == 409
     clerk.post(f"/done/{nil[-16:]}/undo", {"reason": "有收支"})

@@ -32,11 +32,11 @@ class FittedParties(NamedTuple):
 
 
 def fitted_parties(package: Package) -> Iterator[FittedParties]:
-    """Yield each file of parties, but for those whose ledger is held back."""
+    """Yield each file of parties, but for those whose ledger's file has an error."""
     ledgers = {(r.item.name, r.stem): r for r in package.resources} if package.parties else {}
     for file in package.parties:
         ledger = ledgers.get((file.item, file.stem))
-        if ledger is None or not ledger.is_held_back:
+        if ledger is None or not (ledger.is_held_back or ledger.waiting):
             lines = read_party_lines(file.content, ledger.period.start.year if ledger else 1)
             keys, replaced = entry_keys(ledger.table) if ledger else (), former_lines(lines or ())
             by_row, unfit = fit_lines(lines or (), keys)

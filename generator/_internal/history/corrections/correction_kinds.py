@@ -130,6 +130,8 @@ class Correction:
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
+    # The later periods whose written opening followed it: path, and line of the log.
+    followers: tuple[tuple[str, float], ...] = ()
     edits: tuple[Edit, ...] = field(default=(), repr=False)
 
     @property
@@ -164,8 +166,6 @@ class Correction:
         if not edits or not all(reason in self.reason for reason in reasons):
             return self  # what was masked in the whole stays so
         return replace(self, reason=_("；").join(reasons), edits=edits)
-    # The later periods whose written opening followed it: path, and line of the log.
-    followers: tuple[tuple[str, float], ...] = ()
 
     @property
     def is_waiting(self) -> bool:

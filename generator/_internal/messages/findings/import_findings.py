@@ -246,7 +246,7 @@ CONSEQUENCES: dict[str, Wording] = {
     ),
     "sheet-other-wrong": Wording(
         N_("换上这张表，已有的「{title}」就对不上了：{problem}"),
-        N_("那一张也要更正；更正以前，它的页面会写「待更正」"),
+        N_("那一张也要更正；更正以前，它的页面会写明对不上"),
         "warning",
         example="problem=年末货币资金和财务收支的结余不同 | title=2026年 资产负债表",
     ),

@@ -260,6 +260,12 @@ RECORDS: dict[str, Wording] = {
         N_("是从上一期的表里留下的，请删去这一行；是本期另外一笔的，请改正日期"),
         example="finance/2026-02.csv 第 2 行 | period=2026年1月 | line=3",
     ),
+    "shown-withdrawn": Wording(
+        N_("原来公开的那一版不能留在网站上：{why}"),
+        N_("带着错误发布，整张表会撤下，请先改好"),
+        "warning",
+        example="finance/2026-02.csv | why=这次还删改了文字或票据，可能是要去掉姓名",
+    ),
     "book-unnamed": Wording(
         N_("上一期有几本账（{books}），看不出这张表记的是哪一本"),
         N_("请加上「{columns}」，每行写明是哪一本"),

@@ -60,7 +60,7 @@ class State(StrEnum):
 
 
 _LOOKS = {
-    State.HELD: (N_("暂停公开"), "held", "held"),
+    State.HELD: (N_("待更正"), "held", "held"),
     State.TAKEN_BACK: (N_("通过没生效"), "overdue", "stop"),
     State.RETURNED: (N_("被退回"), "back", "back"),
     State.STALE: (N_("原来的变了"), "back", "ask"),

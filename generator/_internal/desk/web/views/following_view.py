@@ -91,7 +91,7 @@ def _withheld_text(broken: BrokenTable) -> str:
 
 def _nil_text(broken: BrokenTable) -> str:
     text = _(
-        "登记了「本期无」，已经公开的「{title}」就接不上，会暂停公开：{problem}。"
+        "登记了「本期无」，已经公开的「{title}」就接不上：{problem}。"
         "中间有收支的，要交那一期的表；是已经公开的写错了，要先更正。"
     )
     return text.format(title=broken.resource.title, problem=broken.finding.message)
