@@ -35,7 +35,14 @@ def read_any(text: str, known: Container[str] | None = None) -> YamlText:
     text = _OTHER_BREAKS.sub(" ", text)
     try:
         events = iter(_node_events(text, problems, doubts))
-    except yaml.YAMLError:
+    except yaml.YAMLError as error:
+        # The scanner reads ahead, so that of PyYAML 6.0.5 can reach its own limit before ours.
+        if (
+            isinstance(error, yaml.MarkedYAMLError)
+            and error.problem_mark
+            and "nesting depth" in str(error.problem)
+        ):
+            return YamlText(None, lines, (YamlProblem("yaml-depth", error.problem_mark.line + 1),))
         return YamlText(None, lines, tuple(causes_in(text, _first_break, known)))
     if problems:
         return YamlText(None, lines, tuple(problems))
