@@ -75,6 +75,14 @@ def test_only_the_balances_change_in_a_file_as_it_was_saved(books: Books, form: 
     assert books.month(3).read_bytes() == MARCH.format(**NEW).encode()
 
 
+def test_an_opening_of_nothing_follows_in_its_place(books: Books):
+    books.month(2).write_bytes(FEBRUARY.format(opening=0).encode())
+
+    books.carry()
+
+    assert books.month(2).read_bytes() == FEBRUARY.format(**OLD).encode()
+
+
 def test_a_committed_correction_is_carried_once(books: Books):
     books.month(2).write_bytes(BALANCES.format(**OLD).encode())
     books.correct()

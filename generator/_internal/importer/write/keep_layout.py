@@ -48,7 +48,8 @@ def in_own_layout(table: Resource, canonical: bytes) -> bytes | None:
     for spared in islice(choices, _READINGS):
         content = mark + _edited(text, [edit for edit in edits if edit not in spared]).encode(encoding)
         read, findings = read_csv(content, table.path, reader)
-        is_same = all(list(read.column(name)) == list(cells) for name, cells in wanted.values.items())
+        # Empty cells count as zero: an opening of 0 under 收入 is also read as an income of 0.
+        is_same = all(read.amounts(name) == wanted.amounts(name) for name in wanted.values)
         if is_same and {one.code for one in findings} <= {one.code for one in table.findings}:
             return content
     return None
