@@ -8,7 +8,7 @@ from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from generator._internal.checks.check_village import check_village
+from generator._internal.checks.kept_versions import check_as_shown
 from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.cat_file import BlobReader
@@ -49,4 +49,4 @@ def _errors_at(top: Path, commit: str, village: Village, config: CountyConfig, d
             village, replace(config, root=copy / config.root.relative_to(top), settings=settings)
         )
         package, _stored = read_with_receipts(PackageReader(config), village, config, listing)
-    return [finding for finding in check_village(package, config, day).findings if finding.is_error]
+    return [finding for finding in check_as_shown(package, config, day).findings if finding.is_error]
