@@ -61,7 +61,7 @@ def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figu
     (told,) = changes_of(county, SEPTEMBER)
 
     assert told["money"] == "40000.00" and "49000.00 → 9000.00" in "".join(told["changes"])
-    assert "49,000.00" in county.served("corrections/index.html").replace("49000", "49,000")
+    assert "49,000元 → 9,000元" in county.served("corrections/index.html")
 
 
 def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCounty):

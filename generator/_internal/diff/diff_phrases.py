@@ -118,15 +118,12 @@ def moves_text(moves: Iterable[AmountChange]) -> str:
 def effect_text(effect: BalanceChange, later: int = 0) -> str:
     """Return what a change did to one balance: 影响本期结余 +72.00 元，及此后 2 期."""
     closing = signed(effect.closing, effect.unit)
-    text = _("影响{series}本期结余 {closing}").format(
-        series=f"{translate_term(effect.series)} " if effect.series else "", closing=closing
-    )
+    series = f"{translate_term(effect.series)} " if effect.series.strip() else ""
+    text = _("影响{series}本期结余 {closing}").format(series=series, closing=closing)
     if effect.opening and not effect.is_typed:
         opening = signed(effect.opening, effect.unit)
         text = _("{series}上期结余带来 {opening}，本期结余 {closing}").format(
-            series=f"{translate_term(effect.series)} " if effect.series else "",
-            opening=opening,
-            closing=closing,
+            series=series, opening=opening, closing=closing
         )
     return text + (ngettext("，及此后 {count} 期", later).format(count=later) if later else "")
 

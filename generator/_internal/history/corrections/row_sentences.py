@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 
+from generator._internal.diff.diff_text import edits_text
 from generator._internal.diff.file_diff import LIST_DIGEST, TableChange, list_total_title
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import CellChange, RowAt
@@ -27,12 +28,23 @@ def value_text(text: str, column: str, fields: Mapping[str, Field], offices: fro
 
 
 def row_sentences(correction: Correction, offices: frozenset[str]) -> Iterator[str]:
-    """Yield a sentence for each row that was edited, by table and line."""
+    """Yield a sentence for each edited row, by table and line; of a replaced table, for those it had."""
     wordings = {"added": _("新增 {row}"), "removed": _("删去 {row}"), "changed": "{row}"}
     for table in correction.changes.tables:
         rows = _RowWording(table, correction, offices)
+        if table.is_replaced:
+            yield edits_text(table)
         for kind, row, cells in table.entered.by_line():
-            yield wordings[kind].format(row=rows.sentence(row, cells))
+            if kind == "removed" or not table.is_replaced:
+                yield wordings[kind].format(row=rows.sentence(row, cells))
+
+
+def sentence_count(correction: Correction) -> int:
+    """Return how many sentences ``row_sentences`` has, without wording them."""
+    tables = correction.changes.tables
+    return sum(
+        1 + len(one.entered.removed) if one.is_replaced else len(one.entered.by_line()) for one in tables
+    )
 
 
 class _RowWording:

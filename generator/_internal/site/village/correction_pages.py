@@ -30,7 +30,7 @@ from generator._internal.history.corrections.correction_phrases import (
 )
 from generator._internal.history.corrections.moved_money import moved_money
 from generator._internal.history.corrections.record_corrections import Correction
-from generator._internal.history.corrections.row_sentences import row_sentences
+from generator._internal.history.corrections.row_sentences import row_sentences, sentence_count
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import REPLACED_VERSIONS
@@ -144,12 +144,13 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     hides_cells = resource is None or resource.is_held_back
     office_phones = offices_of(village_data)
     rows = [] if hides_cells else list(islice(row_sentences(correction, office_phones), most))
-    if rows and (rest := sum(len(one.entered.by_line()) for one in correction.changes.tables) - len(rows)):
+    if rows and (rest := sentence_count(correction) - len(rows)):
         has_page = most < _MOST_ROWS and correction in own_corrections(village_data, correction.path)
         more = (
             _("还有 {count} 行，在这一份的网页上") if has_page else _("还有 {count} 行，用 cunwu diff 看全")
         )
         rows.append(more.format(count=rest))
+    summary = () if hides_cells else _summary_lines(correction, office_phones)
     return CorrectionView(
         title=_title(village_data, correction) if resource is None else resource.title,
         url=village_data.resource_url(resource) if resource is not None else "",
@@ -160,7 +161,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
             *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
             *_withdrawn(correction),
-            *(() if hides_cells else _summary_lines(correction, office_phones)),
+            *(line for line in summary if line not in rows),
         ),
         rows=tuple(rows),
         commit=correction.commit,
