@@ -41,11 +41,13 @@ def join_sentences(first: str, second: str) -> str:
     return _("{first}{second}").format(first=first, second=second)
 
 
-def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
+def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:
     """Return a number in everyday form: 12.3 万元 from ten thousand up, else unrounded.
 
     Rounding is the same in every language: in a language without 万, 12.3 万元 is ¥123,000.
     """
+    if value is None:
+        return _("算不出")
     if factor := money_factor(unit):
         value, unit = value * factor, YUAN
     if abs(value) < _WAN:
@@ -61,8 +63,10 @@ def rounded_amount(value: Decimal, unit: str = YUAN) -> str:
     return _(message).format(number=f"{tenths:,}", unit=translate_term(unit), full=f"{tenths * scale:,.0f}")
 
 
-def exact_figure(value: Decimal, unit: str = YUAN) -> str:
+def exact_figure(value: Decimal | None, unit: str = YUAN) -> str:
     """Return the figure that ``rounded_amount`` rounds, with its unit; "" if it rounds nothing."""
+    if value is None:
+        return ""
     if factor := money_factor(unit):
         value, unit = value * factor, YUAN
     return in_unit(plain_amount(value), unit) if abs(value) >= _WAN else ""
