@@ -49,4 +49,5 @@ def _errors_at(top: Path, commit: str, village: Village, config: CountyConfig, d
             village, replace(config, root=copy / config.root.relative_to(top), settings=settings)
         )
         package, _stored = read_with_receipts(PackageReader(config), village, config, listing)
-    return [finding for finding in check_as_shown(package, config, day).findings if finding.is_error]
+    findings = check_as_shown(package, config, day).findings
+    return [finding for finding in findings if finding.is_error or finding.code == "shown-withdrawn"]

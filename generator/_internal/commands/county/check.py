@@ -77,7 +77,8 @@ def check(
         raise click.UsageError(_("--staged 不能和路径、--fix、--frictionless、--range 一起写"))
     if staged:
         errors = _staged_errors(root, as_of)
-        summary = _("记录有 {count} 处错误。不影响提交，请改好后再提交一次").format(count=len(errors))
+        count = sum(finding.is_error for finding in errors)
+        summary = _("记录有 {count} 处错误。不影响提交，请改好后再提交一次").format(count=count)
         if errors or form != "text":
             write_report_parts(
                 _report_parts(form, errors, summary if errors else "", shows_all=shows_all), output

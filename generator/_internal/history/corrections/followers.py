@@ -27,8 +27,6 @@ class _Move(NamedTuple):
     when: tuple[float, date]
     cause: int
     amount: Decimal
-    # Its publication; before the log, its commit.
-    origin: float | str
 
 
 def line_of(correction: Correction) -> float:
@@ -64,8 +62,7 @@ def _causes(corrections: Iterable[Correction]) -> list[Correction]:
         unused = defaultdict(list, {series: sorted(earlier) for series, earlier in moves.items()})
         for correction in of_period:
             when, effects = (line_of(correction), correction.since), effects_in(correction.changes)
-            own = _Move(when, len(causes), ZERO, line_of(correction) or correction.commit)
-            taken = [_take_moves(unused[one.series], own._replace(amount=one.opening)) for one in effects]
+            taken = [_take_moves(unused[one.series], one.opening, when) for one in effects]
             carried = [sum((move.amount for move in run), ZERO) for run in taken]
             explained = _with_own_openings(correction, zip(effects, carried, strict=True))
             follows = _only_follows(explained)
@@ -77,23 +74,21 @@ def _causes(corrections: Iterable[Correction]) -> list[Correction]:
                 continue
             for effect, amount in zip(effects, carried, strict=True):
                 if effect.closing != amount:
-                    moves[effect.series].append(own._replace(amount=effect.closing - amount))
+                    moves[effect.series].append(_Move(when, len(causes), effect.closing - amount))
             causes.append(explained)
     return causes
 
 
-def _take_moves(unused: list[_Move], opening: _Move) -> list[_Move]:
-    """Remove and return the successive moves that add up to ``opening``; or else those published with it."""
-    earlier = [move for move in unused if opening.amount and move.when <= opening.when]
-    taken = [move for move in earlier if move.origin == opening.origin]
-    for start in range(len(earlier)):
-        sums = list(accumulate(move.amount for move in earlier[start:]))
-        if opening.amount in sums:
-            taken = earlier[start : start + sums.index(opening.amount) + 1]
-            break
-    for move in taken:
-        unused.remove(move)
-    return taken
+def _take_moves(unused: list[_Move], opening: Decimal, when: tuple[float, date]) -> list[_Move]:
+    """Remove and return the successive moves until ``when`` that add up to ``opening``, if there are such."""
+    amounts = [move.amount for move in unused if opening and move.when <= when]
+    for start in range(len(amounts)):
+        if opening in (sums := list(accumulate(amounts[start:]))):
+            run = slice(start, start + sums.index(opening) + 1)
+            taken = unused[run]
+            del unused[run]
+            return taken
+    return []
 
 
 def _only_follows(correction: Correction) -> bool:

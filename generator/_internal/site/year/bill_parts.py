@@ -130,6 +130,10 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     opening = first if opening is None else opening
     joined += first - opening
     change = _("＋ 期初多出的（如并入的账）") if joined > 0 else _("－ 期初少了的（如没有再列的账）")
+    if any(
+        one.code in ("continuity", "opening-behind") for each in summaries for one in each.resource.findings
+    ):
+        change = _("＋ 和前面接不上的差额") if joined > 0 else _("－ 和前面接不上的差额")
     surplus = _("＋ 收的比花的多") if net > 0 else _("－ 花的比收的多")
     return (
         (_("{day}账上有").format(day=since), yuan(opening)),
