@@ -97,7 +97,7 @@ def test_a_changed_amount_leads_from_the_page_to_the_commit_and_its_reason(publi
     told = re.sub(r"<[^>]+>", "", page)
     commit = re.search(r"版本 ?<code>([0-9a-f]{7,})</code></small>\s*</details>", page)
 
-    assert f"支出 {published.wrong} → {published.right}" in told
+    assert f"：{published.wrong}元 → {published.right}元".replace(".00", "") in told.replace(",", "")
     assert f"原因：{REASON}" in told
     assert commit is not None and published.commit.startswith(commit[1])
     shown = subprocess.run(

@@ -107,6 +107,15 @@ def test_a_reason_does_not_cover_another_change(county: Edited, edit: tuple[str,
     assert county.reasons() == [({"抄反了"}, True)]
 
 
+def test_the_log_has_a_slip_but_not_the_opening_that_followed_its_mend(county: Edited):
+    for opening, old, new in ((54950, "850", "58O"), (55220, "58O", "580")):
+        county.county.put("finance/2026-10.csv", f"{HEAD}2026-10-01,上月结转,{opening},\n")
+        county.edit(old, new)
+
+    (row,) = open_county(county.county.root).log("柳河村")
+    assert [one["cells"]["支出"][1] for one in row["versions"]] == ["850.00", "58O", "580.00"]
+
+
 def test_the_right_ledger_says_nothing_of_the_misfiled_one_before_it(county: Edited):
     county.remove()
     county.county.put("finance/2026-09.csv", f"{HEAD}2026-09-01,上月结转,9000,\n2026-09-12,工资,,2400\n")

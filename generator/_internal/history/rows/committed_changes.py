@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.diff.file_diff import MISSING, FileChanges, Tables, compare_read
+from generator._internal.diff.file_diff import MISSING, FileChanges, Tables, compare_read, effects_in
 from generator._internal.diff.text_table import CompareProblem
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
@@ -66,15 +66,27 @@ def committed_changes(
 def _changes(file: PublishedFile, read: Read) -> Iterator[Correction]:
     """Yield each version's difference from the last one whose rows could be told apart."""
     before: Tables = {}
+    countable = before
     for version in file.versions:
         after = tables_of_version(version, file.subject, read, before)
         changes = MISSING if after is None else compare_read(before, after, file.subject)
         if not before and _repeats_a_key(changes):
             changes = FileChanges(refusal=CompareProblem(_("有两行的编号相同")))
+        if changes.refusal is None and after is not None and not isinstance(after, CompareProblem):
+            counted = changes
+            if countable is not before:
+                # Balances move once an unreadable amount is mended, from where they stood before it.
+                counted = compare_read(countable, after, file.subject)
+                effects = tuple(effects_in(counted))
+                tables = (
+                    replace(one, entered=replace(one.entered, effects=effects)) for one in changes.tables
+                )
+                changes = FileChanges(tuple(tables))
+            if not any(table.entered.unreadable for table in counted.tables):
+                countable = after
+            before = after
         if changes:
             yield commit_correction(file, version, CorrectionKind.CHANGED, changes, read)
-        if changes.refusal is None and after is not None and not isinstance(after, CompareProblem):
-            before = after
 
 
 def _repeats_a_key(changes: FileChanges) -> bool:
