@@ -157,11 +157,13 @@ def add_version(chains: dict[str, list[FileVersion]], change: FileChange, versio
     if not change.former:
         chains.setdefault(change.path, []).append(version)
         return
-    former, at_target = chains.get(change.former, []), chains.get(change.path, [])[:-1]
+    former, own = chains.get(change.former, []), chains.get(change.path, [])
+    at_target = own[:-1]
     old_folder, _slash, old_name = change.former.rpartition("/")
     folder, _slash, name = change.path.rpartition("/")
     is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(at_target)] == at_target
-    chains[change.path] = [*(former if is_same else chains.get(change.path, [])), version]
+    # A file that comes back keeps the commit that took it away.
+    chains[change.path] = [*own, *(former[len(own) :] if is_same else ()), version]
     if is_same and old_folder == folder:
         chains.pop(change.former, None)
     else:

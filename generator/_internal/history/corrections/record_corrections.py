@@ -161,7 +161,7 @@ def _by_log(
     first = file.public[0]
     indexes = contents.places_of(file.public)
     index, since = next((position for position in indexes[:1] if position is not None), -1), first.day
-    baseline, last = _public_tables(first, file, contents), first
+    baseline, last, shown_index = _public_tables(first, file, contents), first, index
     for (before, after), known_index in zip(pairwise(file.public), indexes[1:], strict=True):
         next_index = index if known_index is None else known_index
         if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
@@ -195,6 +195,9 @@ def _by_log(
             versions: Sequence[FileVersion] = (
                 () if after.is_back else file.versions[index + 1 : next_index + 1]
             )
+            if kind == CorrectionKind.RESTORED and versions and changes:
+                # What was changed just before the removal is shown only now.
+                versions = [one for one in file.versions[shown_index + 1 : next_index + 1] if one.blob]
             if kind == CorrectionKind.MOVED and not versions and not after.is_back:
                 name = record_of(after.path)
                 versions = [version for version in file.versions if record_of(version.path) == name][:1]
@@ -212,7 +215,7 @@ def _by_log(
         index = next_index
         # A version that cannot be read is skipped; a lost one cannot be compared with the next.
         if after.digest and (tables is None or changes.unread != "after"):
-            baseline, last = tables, after
+            baseline, last, shown_index = tables, after, index
 
 
 def _is_erased_change(
