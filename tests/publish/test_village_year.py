@@ -1,0 +1,60 @@
+"""A village's year of ordinary slips: after each publication, the site says what a small model says."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.once import as_first_made
+from tests.support.soak import with_soak
+from tests.support.year import served
+from tests.support.year.county import YearCounty, make_county
+from tests.support.year.ledgers import VILLAGES
+from tests.support.year.model import Model
+from tests.support.year.steps import Kind, plan_year
+
+SEEDS = range(200)
+SHORT = (0, 8)
+
+
+def assert_shows(site: Path, model: Model) -> None:
+    pages = served.pages(site)
+    assert sorted(pages) == sorted(model.pages)
+    for month, page in sorted(pages.items()):
+        assert page == model.pages[month], month
+    assert served.downloads(site) == {(month, tuple(page.rows)) for month, page in model.pages.items()}
+    for village in VILLAGES:
+        own = {month: page for month, page in model.pages.items() if month.village == village}
+        closings = [(month, page.balances[-1], page.behind) for month, page in own.items() if page.balances]
+        home = served.home_balance(site, village)
+        # Where the newest month has no balance, the home page may give the last that is known, or none.
+        assert home == max(closings, default=None) or not (home or own[max(own)].balances)
+
+
+@pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - set(SHORT)))
+def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, seed):
+    county, model = YearCounty(as_first_made(tmp_path_factory, make_county)), Model()
+    files, last_reasons, masked = {}, {}, set()
+    for step in plan_year(seed):
+        print(step)  # a failure shows the history that led to it
+        county.take(step)
+        files = {month: ledger for month, ledger in (files | step.changes).items() if ledger}
+        last_reasons |= dict.fromkeys(step.changes, step.reason)
+        masked |= {step.masked} - {""}
+        if step.kind != Kind.PUBLISH:
+            continue
+        model.publish(files, last_reasons)
+
+        assert_shows(county.site, model)
+        assert served.files_naming(county.site, masked) == []
+        assert county.corrections() == sorted(model.corrections)
+        assert "全部相符" in county.run("verify", "--all", county.site)
+        assert "一个字节都不差" in county.run("reproduce", "HEAD~1", county.site, "--workers", "1")
+
+
+def test_the_short_run_takes_every_kind_of_step_and_publishes_in_two_years():
+    steps = [step for seed in SHORT for step in plan_year(seed)]
+
+    assert {step.kind for step in steps} == set(Kind)
+    assert {step.day.year for step in steps if step.kind == Kind.PUBLISH} == {2025, 2026}
