@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from itertools import accumulate, groupby
+from itertools import groupby
 from math import inf
 from operator import attrgetter
 from typing import NamedTuple
@@ -19,6 +19,8 @@ from generator._internal.diff.text_table import ZERO
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind
 from generator._internal.model.period import read_stem
+
+_MOST_COMBINED = 10
 
 
 class _Move(NamedTuple):
@@ -80,15 +82,18 @@ def _causes(corrections: Iterable[Correction]) -> list[Correction]:
 
 
 def _take_moves(unused: list[_Move], opening: Decimal, when: tuple[float, date]) -> list[_Move]:
-    """Remove and return the successive moves until ``when`` that add up to ``opening``, if there are such."""
-    amounts = [move.amount for move in unused if opening and move.when <= when]
-    for start in range(len(amounts)):
-        if opening in (sums := list(accumulate(amounts[start:]))):
-            run = slice(start, start + sums.index(opening) + 1)
-            taken = unused[run]
-            del unused[run]
-            return taken
-    return []
+    """Remove and return the moves until ``when`` that add up to ``opening``, if there are such.
+
+    Mostly all do, but a clerk may have carried some corrections forward and not yet others.
+    """
+    earlier = [move for move in unused if opening and move.when <= when]
+    by_sum: dict[Decimal, list[_Move]] = {ZERO: []}
+    for move in earlier[-_MOST_COMBINED:]:
+        by_sum |= {total + move.amount: [*moves, move] for total, moves in by_sum.items()}
+    taken = earlier if sum(move.amount for move in earlier) == opening else by_sum.get(opening, [])
+    for move in taken:
+        unused.remove(move)
+    return taken
 
 
 def _only_follows(correction: Correction) -> bool:

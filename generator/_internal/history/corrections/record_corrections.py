@@ -195,6 +195,13 @@ def _by_log(
             versions: Sequence[FileVersion] = (
                 () if after.is_back else file.versions[index + 1 : next_index + 1]
             )
+            if (
+                kind == CorrectionKind.CHANGED
+                and versions[1:]
+                and versions[0].blob
+                and contents.holds(versions[0].blob, before.digest)
+            ):
+                versions = versions[1:]  # that commit only brought the file here
             if kind == CorrectionKind.RESTORED and versions and changes:
                 # What was changed just before the removal is shown only now.
                 versions = [one for one in file.versions[shown_index + 1 : next_index + 1] if one.blob]
