@@ -142,3 +142,19 @@ def test_a_name_that_was_masked_stays_so_though_its_row_counts_as_another(county
         county.publish(DAY)
 
     assert "慰问张某" in county.list() and "建国" not in county.list()
+
+
+def test_the_reason_of_a_broken_version_explains_only_what_that_wrote(county: Edited):
+    county.edit("850", '"580', "抄反了")
+    county.county.put("finance/2026-09.csv", BOOK.replace("850", "580"))
+    county.edit("3200", "7200")
+
+    assert county.reasons() == [({"抄反了"}, True)]
+
+
+def test_a_row_whose_total_was_mended_later_has_its_own_reason(county: Edited):
+    county.edit(BOOK, f"收支明细,,,\n{BOOK},合计,7000,4050\n")
+    county.edit("850", "580", "抄反了")
+    county.edit("4050", "3780")
+
+    assert county.logged("清运费") == [("changed", "抄反了")]

@@ -105,7 +105,8 @@ def saved_table(content: bytes, schema: TableSchema, file: str = "") -> SavedTab
     if isinstance(text, Finding):
         return None
     saved = _read_saved(text, file, TableReader(schema), None)
-    return None if _has_error(saved.findings) else saved
+    # A total that was not corrected with its row leaves the rows as they are.
+    return None if _has_error([one for one in saved.findings if one.code != "total-wrong"]) else saved
 
 
 def canonical_csv(content: bytes, schema: TableSchema, file: str = "") -> bytes:

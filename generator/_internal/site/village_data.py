@@ -93,8 +93,8 @@ class VillageData:
     awaited: set[date] = field(default_factory=set, repr=False, compare=False)
     # The paths of the tables that were handed in before their period was over.
     unfinished: frozenset[str] = frozenset()
-    # By path, the earlier record with whose correction a published balance has moved.
-    followed: Mapping[str, Resource] = field(default_factory=dict)
+    # By path, the earlier records with whose corrections a published balance has moved.
+    followed: Mapping[str, list[Resource]] = field(default_factory=dict)
 
     def has_come(self, day: date) -> bool:
         """Return whether it is ``day`` or later. Pages ask here, so that they are built again on that day."""

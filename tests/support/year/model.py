@@ -120,6 +120,12 @@ class Model:
         if opened:
             reasons |= new.opening_reasons - old.opening_reasons
         is_changed = opened or old.entries != new.entries
+        if month not in self.pages:
+            # A table that is back has cost only what differs.
+            self.corrections = [
+                one._replace(money=Decimal(0)) if (one.file, one.kind) == (month.file, REMOVED) else one
+                for one in self.corrections
+            ]
         if is_changed or month not in self.pages:
             kind = CHANGED if is_changed and month not in self._deleted else RESTORED
             self.corrections.append(Correction(month.file, kind, money + abs(opened), sorted(reasons)))

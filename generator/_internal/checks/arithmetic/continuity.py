@@ -154,6 +154,11 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         before = period
 
 
+def left_behind(resource: Resource) -> list[Finding]:
+    """Return the findings on the accounts of a checked table that do not continue the earlier periods."""
+    return [finding for finding in resource.findings if finding.code in ("continuity", "opening-behind")]
+
+
 def _wrong_openings(
     table: Resource, closings: _Closings, nil: Nil
 ) -> Iterator[tuple[Flow, _Closing, Decimal]]:

@@ -20,6 +20,7 @@ from generator._internal.diff.text_table import ZERO, CompareProblem
 from generator._internal.history.public_versions import PublicVersion, record_of
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
+from generator._internal.model.shown_records import ShownState
 from generator._internal.records.record_path import RecordPath
 
 RowPlace = tuple[str, str, int | str]
@@ -130,6 +131,8 @@ class Correction:
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
+    # A removal whose table is shown again; what differs then is a correction of its own.
+    is_undone: bool = False
     # The later periods whose written opening followed it: path, and line of the log.
     followers: tuple[tuple[str, float], ...] = ()
     edits: tuple[Edit, ...] = field(default=(), repr=False)
@@ -138,6 +141,12 @@ class Correction:
     def is_replaced(self) -> bool:
         """Return whether another table took the place of the one that was shown last."""
         return any(table.is_replaced for table in self.changes.tables)
+
+    @property
+    def is_withheld(self) -> bool:
+        """Return whether an error took the record off the site."""
+        after = self.shown.after if self.shown else {}
+        return self.kind == CorrectionKind.REMOVED and after.get("state") == ShownState.HELD
 
     @property
     def kind_title(self) -> str:

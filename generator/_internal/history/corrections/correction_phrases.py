@@ -41,6 +41,8 @@ def _no_reason_text(correction: Correction) -> str:
         return _("文件没有改，是程序升级以后查得更严了")
     if correction.shown is not None and correction.shown.is_same_file:
         return _("文件没有改，是程序读出的数和原来不同")
+    if correction.is_withheld:
+        return _("表里有错，改好才显示")
     if correction.is_replaced and correction.kind == CorrectionKind.RESTORED:
         return _("原来的那一份已经撤下，这是另一份")
     if correction.kind == CorrectionKind.CHANGED and not (

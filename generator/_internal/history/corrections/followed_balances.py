@@ -9,20 +9,21 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.followers import line_of
 from generator._internal.history.logged_lines import served_versions
 from generator._internal.history.public_versions import record_of
+from generator._internal.model.period import Period
 from generator._internal.model.resource import Package, Resource
 
 
 def followed_balances(
     package: Package, corrections: Sequence[Correction], logged: str
-) -> dict[str, Resource]:
-    """Return by path the record whose correction last moved a balance; ``corrections`` come newest first."""
+) -> dict[str, list[Resource]]:
+    """Return by path the earlier records, in order, whose corrections have moved a published balance."""
     causes = [one for one in corrections if any(e.closing for e in effects_in(one.changes))]
     if not causes:
         return {}
     first_lines = {record: versions[0].line for record, versions in served_versions(logged).items()}
     by_path = {one.path: one for one in package.resources}
-    followed = {}
-    for cause in reversed(causes):
+    followed: dict[str, dict[Period, Resource]] = {}
+    for cause in causes:
         if (source := by_path.get(cause.path)) is None:
             continue
         line, written = line_of(cause), dict(cause.followers)
@@ -34,5 +35,5 @@ def followed_balances(
             elif not later.continues:
                 break
             if later.path in written or first_lines.get(record_of(later.path), line) < line:
-                followed[later.path] = source
-    return followed
+                followed.setdefault(later.path, {})[source.period] = source
+    return {path: [sources[period] for period in sorted(sources)] for path, sources in followed.items()}

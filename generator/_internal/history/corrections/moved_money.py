@@ -37,6 +37,8 @@ def moved_money(correction: Correction) -> Decimal:
     Each row counts once, by its largest change. Balances count only where no entry explains them, and a rate
     never does.
     """
+    if correction.is_undone:
+        return ZERO
     if correction.shown is not None:
         return correction.shown.money
     tables = (*correction.changes.tables, *correction.gone.tables)
@@ -54,6 +56,8 @@ def is_sum_of_rows(correction: Correction) -> bool:
 def may_hide_money(correction: Correction) -> bool:
     """Return whether a correction in which no amount can be counted may have changed one all the same."""
     item, shown = correction.subject.item, correction.shown
+    if correction.is_undone:
+        return False
     if shown is not None:
         # Of a record that comes back the other aspects name all that differs from what was last shown.
         names = set(shown.names) - ({"state"} if correction.kind == CorrectionKind.RESTORED else set())
@@ -67,7 +71,7 @@ def may_hide_money(correction: Correction) -> bool:
     if item.is_private and (tables or correction.kind == CorrectionKind.CHANGED):
         return True
     money = _factors(item.all_fields)
-    if correction.kind == CorrectionKind.RESTORED:
+    if correction.kind == CorrectionKind.RESTORED and (correction.changes or item.is_private):
         return bool(money)
     return has_uncounted(correction)
 

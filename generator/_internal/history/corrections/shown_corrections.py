@@ -8,7 +8,7 @@ configuration, from templates or from the register (publications.csv). Line 0 st
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import pairwise
@@ -106,7 +106,21 @@ def with_shown(
         }
     # Of one day the later line comes first, and what is not published yet before all.
     entries = sorted(corrections.entries, key=lambda entry: (entry.since, line_of(entry)), reverse=True)
-    return replace(history, entries=tuple(entries))
+    return replace(history, entries=tuple(_with_undone(entries, counts_next=now is not None)))
+
+
+def _with_undone(newest_first: Iterable[Correction], *, counts_next: bool) -> Iterator[Correction]:
+    """Mark each removal after which the same table was shown again; ``counts_next``: or is about to be."""
+    is_back: dict[str, bool] = {}
+    for entry in newest_first:
+        if entry.kind == CorrectionKind.REMOVED:
+            yield replace(entry, is_undone=is_back.get(entry.path, False))
+            continue
+        yield entry
+        item = entry.subject.item
+        shows_rows = entry.kind == CorrectionKind.RESTORED or entry.before is not None
+        if shows_rows and item and not item.is_private and (counts_next or not entry.is_waiting):
+            is_back[entry.path] = not (entry.is_replaced or entry.changes.refusal)
 
 
 def _joint_author_text(authors: Iterable[str]) -> str:

@@ -6,7 +6,8 @@ commit that wrote it, so a resave, or a slip that left no trace, needs no reason
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
@@ -22,6 +23,7 @@ from generator._internal.diff.file_diff import (
 from generator._internal.diff.manual_changes import with_typed_openings
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.diff.text_table import CompareProblem, are_readable, normalise_number
+from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.history.corrections.correction_kinds import (
     Correction,
     CorrectionKind,
@@ -48,6 +50,7 @@ class _Cell(NamedTuple):
 _Writers = dict[_Cell, FileVersion]
 # Stands for a change that has no cell, and so has a part in any correction.
 _WHOLE = _Cell("", "", "", "")
+_NUMBER = r"-?\d+(?:\.\d+)?"
 
 
 def with_commits(
@@ -102,30 +105,50 @@ def _writers(
 ) -> tuple[_Writers, list[tuple[FileVersion, _Cell]]]:
     """Return who wrote each value, and each version with the cells in which it wrote a new one.
 
-    Who makes a cell or a file readable again only finishes the change that broke it.
+    Who makes a cell or a line readable again only finishes the change that broke it.
     """
     writers: _Writers = {}
     touched = []
     before: Tables = {}
-    unfinished = None
+    is_broken = False
+    # A slip in a document's punctuation may still parse, as other cells.
+    is_document = subject.item is not None and subject.item.is_document
+    # The last version that has a reason, with the lines that it wrote.
+    explained: tuple[FileVersion | None, set[str]] = None, set()
     for version in (one for one in versions if not one.joins_branches):
         name = f"{(version.source or version.commit).id}^:{version.path}"
-        parent = tables_by_part(read(name) if name.isprintable() else None, subject)
-        if parent and not isinstance(parent, CompareProblem) and not unfinished:
+        old, new = read(name) if name.isprintable() else None, read(version.blob) if version.blob else None
+        parent = tables_by_part(old, subject)
+        if parent and not isinstance(parent, CompareProblem) and not is_broken:
             before = parent
-        after = tables_by_part(read(version.blob) if version.blob else None, subject)
+        after = tables_by_part(new, subject)
         changes = compare_read(before, after, subject) if after else MISSING
-        maker = unfinished if unfinished and unfinished.reason and not version.reason else version
+        rewritten = explained[1] if is_broken else explained[1] - _lines(new)
         cells = list(_written(changes))
         for _row, _column, cell, mended in cells:
             if cell not in writers:
                 touched.append((version, cell._replace(value="")))
-            rivals = (writers.get(cell), version, mended and writers.get(mended))
-            writers[cell] = next((one for one in rivals if one and one.reason), maker)
+            is_mend = (is_broken or is_document) and _stands_in(cell.value, rewritten)
+            rivals = (writers.get(cell), version, mended and writers.get(mended), is_mend and explained[0])
+            writers[cell] = next((one for one in rivals if one and one.reason), version)
         if (version.reason and not cells) or any(one.difference.columns.removed for one in changes.tables):
             touched.append((version, _WHOLE))
-        unfinished = maker if changes.refusal else None
+        is_broken = changes.refusal is not None
+        if version.reason:
+            explained = version, _lines(new) - _lines(old)
     return writers, touched
+
+
+def _lines(content: bytes | None) -> set[str]:
+    return set((decode_or_none(content or b"") or "").splitlines())
+
+
+def _stands_in(value: str, lines: Iterable[str]) -> bool:
+    """Return whether one of ``lines`` has ``value``, and not as a part of a longer number."""
+    text = "\n".join(lines)
+    if re.fullmatch(_NUMBER, value):
+        return value in map(normalise_number, re.findall(_NUMBER, text))
+    return bool(text) and value in text
 
 
 def _written(changes: FileChanges) -> Iterator[tuple[RowPlace, str, _Cell, _Cell | None]]:

@@ -157,6 +157,8 @@ def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> It
         yield _("名单只比了户数和合计，看不出各户之间挪了多少")
     elif has_more:
         yield _("金额栏以外也有数变了，是不是钱程序说不出，没有算在里面")
+    if correction.is_undone:
+        yield _("后来又显示了，所以不计金额")
     yield from shown_lines(correction.shown)
     # For a list of persons only the commitment (count, totals, hash) is public, so there are no rows.
     is_list = correction.subject.item is not None and correction.subject.item.is_private

@@ -48,7 +48,7 @@ def committed_changes(
         by_commit = {(change.path, change.commits): change for change in changes}
         found: dict[str, list[Correction]] = {file.path: [] for file in files}
         for file in files:
-            shown = [version for version in public.get(record_of(file.path), ()) if version.digest]
+            shown = public.get(record_of(file.path), ())
             places = (
                 PublicContents(file.versions, None, reader.read, erased).places_of(shown) if shown else []
             )
@@ -57,7 +57,10 @@ def committed_changes(
                     later = (
                         one for one, at in zip(shown, places, strict=True) if at is not None and at >= index
                     )
-                    after = next(later, None) if version.blob else None
+                    after = next(later, None)
+                    # A publication shows a change or a removal, and never both.
+                    if after is not None and bool(after.digest) != bool(version.blob):
+                        after = None
                     author = authors.get(after.line, {}).get(record_of(file.path), "") if after else ""
                     found[file.path].append(replace(change, after=after, author=author))
     return found

@@ -209,7 +209,9 @@ def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator
 def _withdrawn(correction: Correction) -> Iterator[str]:
     """Yield a line with the amount of money in a deleted file, if it had any."""
     is_deleted = correction.kind == CorrectionKind.REMOVED and correction.shown is None
-    if is_deleted and (money := moved_money(correction)):
+    if correction.is_undone:
+        yield _("后来又显示了")
+    elif is_deleted and (money := moved_money(correction)):
         yield withdrawn_text(money, deleted_measure(correction))
 
 

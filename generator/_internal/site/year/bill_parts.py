@@ -9,6 +9,7 @@ from decimal import Decimal
 from itertools import pairwise
 from typing import NamedTuple
 
+from generator._internal.checks.arithmetic.continuity import left_behind
 from generator._internal.messages import _, translate_term
 from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.ledger_payments import Payment
@@ -130,9 +131,7 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     opening = first if opening is None else opening
     joined += first - opening
     change = _("＋ 期初多出的（如并入的账）") if joined > 0 else _("－ 期初少了的（如没有再列的账）")
-    if any(
-        one.code in ("continuity", "opening-behind") for each in summaries for one in each.resource.findings
-    ):
+    if any(left_behind(one.resource) for one in summaries):
         change = _("＋ 和前面接不上的差额") if joined > 0 else _("－ 和前面接不上的差额")
     surplus = _("＋ 收的比花的多") if net > 0 else _("－ 花的比收的多")
     return (

@@ -185,7 +185,7 @@ class IndirectChange(CorrectionFlag):
 
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether something other than the data file changed the page."""
-        return case.correction.shown is not None
+        return case.correction.shown is not None and not case.correction.is_withheld
 
 
 def _is_edit(correction: Correction) -> bool:

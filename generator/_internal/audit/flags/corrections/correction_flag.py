@@ -94,6 +94,8 @@ class CorrectionFlag(RedFlag):
         )
         shown, said = corrected_rows(case, books)
         reason = _("写的原因是「{reason}」") if correction.reason else _("没有说明原因")
+        if correction.is_withheld and not correction.reason:
+            reason = _("表里有错，改好才显示")
         details = (
             _(self.title) + _("。"),
             reason.format(reason=correction.reason) + _("。"),

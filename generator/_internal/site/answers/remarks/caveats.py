@@ -10,7 +10,7 @@ from datetime import timedelta
 from itertools import islice
 from typing import NamedTuple
 
-from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.checks.arithmetic.continuity import Continuity, left_behind
 from generator._internal.checks.elections.quorum import SHORT_VOTES
 from generator._internal.messages import N_, _, translate_again, translate_term
 from generator._internal.model.period import Period
@@ -138,18 +138,15 @@ def _disagreements(resource: Resource) -> Iterator[str]:
     """Yield by how much a table that stays on the site differs from those that it rests on."""
     if resource.is_held_back:
         return
-    for finding in resource.findings:
-        if finding.code in ("continuity", "opening-behind"):
-            wording = (
-                _("{series}和前面的账接不上，照前面的算，结余应多 {difference} {unit}。")
-                if finding.facts["is_short"]
-                else _("{series}和前面的账接不上，照前面的算，结余应少 {difference} {unit}。")
-            )
-            unit = resource.item.schema.field_named(finding.place.column or "").unit
-            series = translate_again(finding.facts["series"])
-            yield wording.format(
-                series=series, difference=finding.facts["difference"], unit=translate_term(unit)
-            )
+    for finding in left_behind(resource):
+        wording = (
+            _("{series}和前面的账接不上，照前面的算，结余应多 {difference} {unit}。")
+            if finding.facts["is_short"]
+            else _("{series}和前面的账接不上，照前面的算，结余应少 {difference} {unit}。")
+        )
+        unit = resource.item.schema.field_named(finding.place.column or "").unit
+        series = translate_again(finding.facts["series"])
+        yield wording.format(series=series, difference=finding.facts["difference"], unit=translate_term(unit))
     if wrong_sum := next((one for one in resource.findings if one.code == "cross-total"), None):
         yield _("两张表对不上：{problem}。").format(problem=wrong_sum.translated()[0])
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from generator._internal.checks.arithmetic.continuity import left_behind
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding
@@ -9,6 +10,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import day
+from generator._internal.site.village.correction_pages import corrections_url
 from generator._internal.site.village_data import VillageData
 
 
@@ -46,8 +48,11 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
 
 def followed_link(village_data: VillageData, resource: Resource) -> ListLink | None:
     """Return the line that leads from a balance to the correction which moved it."""
-    cause = village_data.followed.get(resource.path)
-    if cause is None or resource.is_held_back:
+    causes = village_data.followed.get(resource.path)
+    if not causes or resource.is_held_back or left_behind(resource):
         return None
-    title = _("{period}的账更正过，这里的结余跟着变了").format(period=cause.period.title)
-    return ListLink(title, "", None, village_data.resource_url(cause))
+    periods = _("、").join(cause.period.title for cause in causes)
+    url = (
+        corrections_url(village_data) if causes[1:] else f"{village_data.resource_url(causes[0])}#corrections"
+    )
+    return ListLink(_("{period}的账更正过，这里的结余跟着变了").format(period=periods), "", None, url)
