@@ -185,7 +185,13 @@ class _Clerk:
             return
         while any(ledger.has_typo for ledger in self._files.values()):
             self._mend()
-        self._add(Kind.CARRY, {month: replace(self._files[month], opening=behind[month]) for month in behind})
+        self._add(Kind.CARRY, {month: self._opened_with(month, behind[month]) for month in behind})
+
+    def _opened_with(self, month: Month, opening: Decimal) -> Ledger:
+        """Return the file with another opening; a return to an earlier version undoes the reasons since."""
+        new = replace(self._files[month], opening=opening)
+        versions = (step.changes.get(month) for step in reversed(self._steps))
+        return next((old for old in versions if old and old.saved(month) == new.saved(month)), new)
 
     def _written_closing(self, month: Month) -> Decimal | None:
         ledger = self._files.get(month)
