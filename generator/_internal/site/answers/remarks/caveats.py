@@ -129,9 +129,9 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
             caveats.append(_Caveat(period, _(text), may_hide_rows))
         elif finding.code in SHORT_VOTES:
             caveats.append(_Caveat(period, _("{text}。").format(text=finding.translated()[0]), False))
-    return caveats + [
-        _Caveat(period, text, False) for text in islice(_disagreements(resource), _MOST_ACCOUNTS)
-    ]
+    # An answer has room for one remark, and a figure that is known to be off comes before a doubt.
+    disagreements = " ".join(islice(_disagreements(resource), _MOST_ACCOUNTS))
+    return [_Caveat(period, disagreements, False), *caveats] if disagreements else caveats
 
 
 def _disagreements(resource: Resource) -> Iterator[str]:
