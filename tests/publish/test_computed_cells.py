@@ -63,13 +63,14 @@ def test_a_wrong_balance_is_not_carried_into_the_next_month(county: ShownCounty)
     county.publish()
 
     assert "4,900.00" not in county.served("finance/2026-09/index.html")
-    assert published(county) == [("2026-08.csv", "整份撤下", "1000.00")]
+    assert published(county) == []
 
 
 def test_an_amount_that_changes_behind_a_wrong_word_is_reported_by_the_balances_that_follow(
     county: ShownCounty,
 ):
     county.edit(AUGUST, "维修养护,,1000.00", "维修,,1300.00")
+    county.edit(AUGUST, "维修水渠", "另一笔")
 
     county.publish()
 
@@ -82,7 +83,7 @@ def test_withdrawn_debts_count_with_their_balances(county: ShownCounty, is_delet
     if is_deleted:
         (county.root / LATER_DEBTS).unlink()
     else:
-        county.edit(LATER_DEBTS, "应收款", "应收")
+        county.edit(LATER_DEBTS, "应收款,川水建筑队", "应收,某某")
 
     county.publish()
 
@@ -104,6 +105,20 @@ def test_a_statement_follows_a_corrected_ledger_silently_and_a_new_ledger_with_a
     county.publish()
 
     assert published(county) == [("2026-08.csv", "改动", "300.00"), ("2026Q3.csv", "改动", "20.00")]
+
+
+def test_a_written_statement_that_follows_a_corrected_ledger_is_no_correction(county: ShownCounty):
+    statement, page = f"{VILLAGE}/finance_summary/2026Q3.csv", "finance_summary/2026Q3/index.html"
+    county.write(f"{VILLAGE}/finance/2026-07.csv", JULY)
+    county.write(statement, STATEMENT.replace("维修养护,", "维修养护,1070.00"))
+    county.publish()
+    county.edit(AUGUST, "1000.00", "1300.00")
+    county.edit(statement, "1070.00", "1370.00")
+
+    county.publish()
+
+    assert published(county) == [("2026-08.csv", "改动", "300.00")]
+    assert "2026年8月的账更正过" in county.served(page)
 
 
 def test_a_corrected_ledger_does_not_hide_what_a_second_one_adds_to_the_statement(county: ShownCounty):

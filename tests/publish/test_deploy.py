@@ -163,13 +163,13 @@ def test_a_publication_leaves_no_village_for_the_next_to_build(county, capsys):
     assert "生成 0 个网站" in capsys.readouterr().out
 
 
-def test_a_table_with_an_error_is_held_back_and_the_rest_is_published(county, capsys):
+def test_a_change_with_an_error_waits_and_the_rest_is_published(county, capsys):
     ledger = f"{NEIGHBOUR}/finance/2026-08.csv"
     county.edit(ledger, "1000.00", "1000.0o")
     county.correct()
 
     assert county.deploy() == (Outcome.PUBLISHED, 0)
-    assert NEW in county.page(MONTH) and "待更正" in county.page("zhuyuan/finance/2026-08/index.html")
+    assert NEW in county.page(MONTH) and "data-waiting" in county.page("zhuyuan/finance/2026-08/index.html")
     assert ledger in capsys.readouterr().err
 
 

@@ -47,12 +47,9 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
 
 
-def complete_without_gaps(resources: Sequence[Resource]) -> list[Resource]:
-    """Return ``resources``, in order of item and period, completed as if missing periods were empty."""
-    return [
-        resource
-        for resource, _amounts in _complete_all(resources, lambda _name: _Everything(), _Everything())
-    ]
+def complete_without_gaps(resources: Sequence[Resource]) -> Iterator[tuple[Resource, Amounts]]:
+    """Yield ``resources``, completed as if missing periods were empty, each with its derived amounts."""
+    return _complete_all(resources, lambda _name: _Everything(), _Everything())
 
 
 class _Everything:

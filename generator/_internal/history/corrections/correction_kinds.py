@@ -100,7 +100,7 @@ class Correction:
     """One change of a published file: when, by which role, why, and what became of its rows.
 
     ``since`` is ``day``, but never earlier than that of the previous correction. ``followed_by`` counts the
-    later periods that changed only by carrying its balance forward. ``before`` and ``after`` are the old and
+    later periods that have its balance written into their opening. ``before`` and ``after`` are the old and
     the new public version, where the publication log names them. ``gone`` is the content of a deleted file.
     ``author`` is who pushed or signed, according to the log; ``role`` and the day ``claimed`` come from the
     commit and are unverified. ``shown`` is set where something other than the data file changed the page.
@@ -131,6 +131,8 @@ class Correction:
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
+    # The corrected ledgers whose sums a statement only repeats; it then corrects nothing itself.
+    follows: tuple[str, ...] = ()
     # A removal whose table is shown again; what differs then is a correction of its own.
     is_undone: bool = False
     # The later periods whose written opening followed it: path, and line of the log.

@@ -17,13 +17,17 @@ def followed_balances(
     package: Package, corrections: Sequence[Correction], logged: str
 ) -> dict[str, list[Resource]]:
     """Return by path the earlier records, in order, whose corrections have moved a published balance."""
-    causes = [one for one in corrections if any(e.closing for e in effects_in(one.changes))]
+    causes = [one for one in corrections if one.follows or any(e.closing for e in effects_in(one.changes))]
     if not causes:
         return {}
     first_lines = {record: versions[0].line for record, versions in served_versions(logged).items()}
     by_path = {one.path: one for one in package.resources}
     followed: dict[str, dict[Period, Resource]] = {}
     for cause in causes:
+        if cause.follows:
+            ledgers = (by_path[path] for path in cause.follows if path in by_path)
+            followed.setdefault(cause.path, {}).update({one.period: one for one in ledgers})
+            continue
         if (source := by_path.get(cause.path)) is None:
             continue
         line, written = line_of(cause), dict(cause.followers)

@@ -67,12 +67,11 @@ def _causes(corrections: Iterable[Correction]) -> list[Correction]:
             taken = [_take_moves(unused[one.series], one.opening, when) for one in effects]
             carried = [sum((move.amount for move in run), ZERO) for run in taken]
             explained = _with_own_openings(correction, zip(effects, carried, strict=True))
-            follows = _only_follows(explained)
             for index in {move.cause for run in taken for move in run}:
                 cause = causes[index]
                 followers = (*cause.followers, (correction.path, when[0]))
-                causes[index] = replace(cause, followers=followers, followed_by=cause.followed_by + follows)
-            if follows:
+                causes[index] = replace(cause, followers=followers, followed_by=len(followers))
+            if _only_follows(explained):
                 continue
             for effect, amount in zip(effects, carried, strict=True):
                 if effect.closing != amount:
@@ -89,8 +88,8 @@ def _take_moves(unused: list[_Move], opening: Decimal, when: tuple[float, date])
     earlier = [move for move in unused if opening and move.when <= when]
     by_sum: dict[Decimal, list[_Move]] = {ZERO: []}
     for move in earlier[-_MOST_COMBINED:]:
-        by_sum |= {total + move.amount: [*moves, move] for total, moves in by_sum.items()}
-    taken = earlier if sum(move.amount for move in earlier) == opening else by_sum.get(opening, [])
+        by_sum = {total + move.amount: [*moves, move] for total, moves in by_sum.items()} | by_sum
+    taken = by_sum.get(opening, earlier if sum(move.amount for move in earlier) == opening else [])
     for move in taken:
         unused.remove(move)
     return taken

@@ -37,7 +37,7 @@ def moved_money(correction: Correction) -> Decimal:
     Each row counts once, by its largest change. Balances count only where no entry explains them, and a rate
     never does.
     """
-    if correction.is_undone:
+    if correction.is_undone or correction.follows:
         return ZERO
     if correction.shown is not None:
         return correction.shown.money

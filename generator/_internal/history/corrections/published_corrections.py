@@ -30,6 +30,7 @@ from generator._internal.history.corrections.erasures import (
     read_erasures,
     with_erasure,
 )
+from generator._internal.history.corrections.followed_sums import with_followed_sums
 from generator._internal.history.corrections.masked_corrections import without_masked
 from generator._internal.history.corrections.record_corrections import (
     CorrectionHistory,
@@ -147,7 +148,7 @@ def read_corrections(
         amounts = ShownAmounts(package, timeline, config, reader.read, erased)
         files = (replace(file, amounts=amounts) for file in published)
         entries = without_masked(corrections_of(files, reader.read, erased, purges))
-        entries = tuple(with_erasure(entry, erasures) for entry in entries)
+        entries = tuple(with_erasure(entry, erasures) for entry in with_followed_sums(entries, amounts))
         register = RegisterVersions(
             package.register,
             path,

@@ -68,7 +68,7 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
 
     A line explains the change of its record that arrived with it, in one commit or one publication. Where
     that leaves a choice, or nothing, it explains none and is a correction of its own. A change that only
-    adds receipts is left out, unless a line declares it a correction.
+    adds receipts, or follows the ledgers, is left out, unless a line declares it a correction.
     """
     entries = list(corrected.entries)
     lines = sorted(lines, key=lambda declared: (declared.path, declared.line.attempt))
@@ -86,7 +86,11 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             )
             explained.update(explaining)
     declared_changes = {indexes[n] for n in explained}
-    entries = [one for at, one in enumerate(entries) if at in declared_changes or not one.adds_receipts]
+    entries = [
+        one
+        for at, one in enumerate(entries)
+        if at in declared_changes or not (one.adds_receipts or one.follows)
+    ]
     for n, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
         if n in explained:
             continue

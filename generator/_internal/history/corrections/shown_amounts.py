@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import cached_property
 from math import inf
 
+from generator._internal.checks.arithmetic.derived_amounts import Amounts
 from generator._internal.checks.arithmetic.derived_cells import complete_without_gaps
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
@@ -56,7 +57,7 @@ class ShownAmounts:
     ) -> None:
         self._package, self._timeline, self._config = package, timeline, config
         self._read, self._erased = read, erased
-        self._completed: dict[tuple[str, int], dict[str, Table]] = {}
+        self._completed: dict[tuple[str, int], dict[str, tuple[Table, Amounts]]] = {}
         self._contents: dict[str, PublicContents] = {}
 
     def compare(self, before: Version, after: Version, subject: RecordPath) -> FileChanges:
@@ -81,6 +82,15 @@ class ShownAmounts:
             return replace(changes, refusal=changes.refusal or _UNKNOWN)
         return changes
 
+    def following_cells(self, item: DisclosureItem, version: PublicVersion) -> set[tuple[str, int]]:
+        """Return column and line of each cell that said just what followed for it, when it was published."""
+        table, amounts = self._as_published(item, version, version.line)
+        return {
+            (name, table.lines[row])
+            for (name, row), amount in amounts.items()
+            if amount is not None and table.column(name)[row] == amount
+        }
+
     def _last_line(self, version: PublicVersion, following: PublicVersion) -> int:
         """Return the last line of the log that showed ``version`` before the ``following`` one."""
         last, record = version.line, self._name(version)
@@ -97,20 +107,8 @@ class ShownAmounts:
         self, table: TextTable, item: DisclosureItem, version: PublicVersion, line: int
     ) -> TextTable:
         """Return ``table`` with the derived cells that the publication ``line`` computed for it."""
-        record = self._name(version)
-        key = record.rpartition("/")[0], line
-        if key not in self._completed:
-            owner = record.removesuffix(record_of(record))
-            sources = {rule.item for rule in item.rules(CrossTotal)}
-            resources = self._resources({f"{owner}{name}" for name in (item.name, *sources)}, line)
-            ordered = sorted(
-                resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
-            )
-            self._completed[key] = {
-                resource.path: resource.table for resource in complete_without_gaps(with_books(ordered))
-            }
-        completed = self._completed[key].get(record)
-        if completed is None or len(completed) != len(table):
+        completed = self._as_published(item, version, line)[0]
+        if len(completed) != len(table):
             return table
         derived = {field.name for field in item.schema.fields if field.is_derived}
         rows = [
@@ -121,6 +119,22 @@ class ShownAmounts:
             for index, row in enumerate(table.rows())
         ]
         return TextTable(table.columns, rows, table.lines)
+
+    def _as_published(self, item: DisclosureItem, version: PublicVersion, line: int) -> tuple[Table, Amounts]:
+        """Return a record's table in the publication ``line``, and what followed for its cells."""
+        record = self._name(version)
+        key = record.rpartition("/")[0], line
+        if key not in self._completed:
+            owner = record.removesuffix(record_of(record))
+            sources = {rule.item for rule in item.rules(CrossTotal)}
+            resources = self._resources({f"{owner}{name}" for name in (item.name, *sources)}, line)
+            ordered = sorted(
+                resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
+            )
+            self._completed[key] = {
+                one.path: (one.table, amounts) for one, amounts in complete_without_gaps(with_books(ordered))
+            }
+        return self._completed[key].get(record, (Table.empty(item.schema), {}))
 
     def _name(self, version: PublicVersion) -> str:
         """Return a version's record name; for a deleted village it begins with that village's folder name."""

@@ -11,6 +11,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
+from generator._internal.checks.arithmetic.continuity import left_behind
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period, month_name
@@ -177,6 +178,8 @@ def _comparison(ledgers: Sequence[LedgerSummary], since: str) -> str:
             difference = _rise(ledgers[0], ledgers[-1], compared)
             wording = "{change}" if compared is everyone else _("不算中途并入或没有再列的账，{change}")
             return wording.format(change=_change(difference, since))
+    if any(left_behind(one.resource) for one in ledgers):
+        return _("中途有的账接不上，前后不好比")
     return _("中途有账并入或没有再列，前后不好比")
 
 

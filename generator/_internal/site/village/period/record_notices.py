@@ -55,4 +55,10 @@ def followed_link(village_data: VillageData, resource: Resource) -> ListLink | N
     url = (
         corrections_url(village_data) if causes[1:] else f"{village_data.resource_url(causes[0])}#corrections"
     )
-    return ListLink(_("{period}的账更正过，这里的结余跟着变了").format(period=periods), "", None, url)
+    is_ledger = causes[0].item.name == resource.item.name
+    text = (
+        _("{period}的账更正过，这里的结余跟着变了")
+        if is_ledger
+        else _("{period}的账更正过，这里的数跟着改了")
+    )
+    return ListLink(text.format(period=periods), "", None, url)
