@@ -235,6 +235,8 @@ fi
 lock_is_installed && exit 0
 say "Installing $lock (first time: a minute or two)" "正在安装 ${lock}（首次约需一两分钟）"
 export PIP_DISABLE_PIP_VERSION_CHECK=1
+# pip takes a half-unpacked package for installed, so .venv is made anew after an interruption.
+trap 'rm -f .venv/.made; exit 130' INT TERM HUP
 "$venv_python" -m pip install --quiet --require-hashes --no-deps -r "$lock" ||
     fail "The packages of $lock could not be installed; see pip's message above." \
         "依赖安装失败，请看上面 pip 的提示。"

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import json
 import shutil
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import date
 from pathlib import Path
 
@@ -146,15 +147,21 @@ def create_repository(root: Path, files: Mapping[str, bytes], message: str, driv
     ``driver`` are the commands of git's diff driver for tables. Raises SetupError where git fails. After any
     failure the new files are removed, so that the next try finds an empty folder.
     """
-    root.mkdir(parents=True, exist_ok=True)
-    before = set(root.iterdir())
-    try:
+    with _undone_on_failure(root):
         write_repository_files(root, files)
         init_repository(root)
         install_hooks(root, is_server=False, force=False)
         install_driver(root, *driver)
         return init_repository(root, tuple(files), message)
-    except (OSError, SetupError):
+
+
+@contextmanager
+def _undone_on_failure(root: Path) -> Iterator[None]:
+    root.mkdir(parents=True, exist_ok=True)
+    before = set(root.iterdir())
+    try:
+        yield
+    except (OSError, SetupError, KeyboardInterrupt):
         for path in set(root.iterdir()) - before:
             shutil.rmtree(path) if path.is_dir() else path.unlink()
         raise
@@ -166,10 +173,10 @@ def create_private_repository(folder: Path) -> None:
         (folder / "content").mkdir(exist_ok=True)
         return
     files = {"content/.gitkeep": b"", "README.md": template_text("private-readme.md").encode()}
-    folder.mkdir(parents=True, exist_ok=True)
-    write_repository_files(folder, files)
-    init_repository(folder)
-    init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
+    with _undone_on_failure(folder):
+        write_repository_files(folder, files)
+        init_repository(folder)
+        init_repository(folder, tuple(files), _("建立不公开名单的仓库"))
 
 
 def _fill_template(name: str, values: Mapping[str, str]) -> bytes:
