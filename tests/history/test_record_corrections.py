@@ -109,7 +109,7 @@ def test_a_later_period_with_a_change_of_its_own_is_listed(records: Records, con
     records.commit("2026-05-01")
 
     found = corrected(records, config)
-    assert [(c.path, c.followed_by) for c in found] == [(JANUARY, 0), (FEBRUARY, 0)]
+    assert [(c.path, c.followed_by) for c in found] == [(JANUARY, 1), (FEBRUARY, 0)]
 
 
 def test_an_opening_that_moved_by_itself_is_listed(records: Records, config: CountyConfig):

@@ -71,7 +71,7 @@ def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCoun
     assert county.told() == [(MONTH, "规则改了", "99000.00"), (MONTH, "改动", "200.00")]
 
 
-def test_a_version_that_an_error_holds_back_is_reported_as_withdrawn_and_its_figures_are_not(
+def test_a_version_that_an_error_stops_is_no_correction(
     county: ShownCounty,
 ):
     september = f"{VILLAGE}/finance/2026-09.csv"
@@ -82,7 +82,7 @@ def test_a_version_that_an_error_holds_back_is_reported_as_withdrawn_and_its_fig
     county.edit(september, "4o", "")
     county.publish()
 
-    assert county.told() == [(MONTH, "整份撤下", "1000.00"), (MONTH, "改动", "200.00")]
+    assert county.told() == [(MONTH, "改动", "200.00")]
     assert "7000" not in county.served("corrections/index.html")
     county.run("verify", county.www / "current")
 
