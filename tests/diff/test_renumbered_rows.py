@@ -220,3 +220,10 @@ def test_two_amounts_changed_under_their_vouchers_are_not_told_as_a_moved_row(co
 
     changed = [(3, "支出", "300.00", "450.00"), (4, "支出", "450.00", "600.00")]
     assert edits(compared(config, before, after)) == ([], [], changed)
+
+
+def test_one_corrected_entry_beside_carried_openings_is_no_other_ledger(config: CountyConfig):
+    book = "日期,摘要,账户,收入,支出\n2026-09-01,上月结转,银行,{0}000,\n2026-09-01,上月结转,现金,{0}00,\n"
+    book += "2026-09-05,清运,银行,,{0}5\n"
+
+    assert edits(compared(config, book.format(8), book.format(9)))[:2] == ([], [])

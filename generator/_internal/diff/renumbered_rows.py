@@ -141,7 +141,9 @@ class _NumberedPairing(Pairing):
         if any(_cells(old, self.said) == _cells(new, self.said) for old, new in entries):
             return False
         alike = sum(self._shared(old, new) != self.in_role("date") for old, new in entries)
-        return min(len(self.old), len(self.new)) > 2 * alike
+        # The openings of several accounts count as one row.
+        further_openings = max(0, len(pairs) - len(entries) - 1)
+        return min(len(self.old), len(self.new)) - further_openings > 2 * alike
 
     def pair_alike(self, columns: list[int], among: Container[int] | None = None) -> None:
         """Pair the rows that agree in ``columns``: first under one number, then in their order."""
