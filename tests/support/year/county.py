@@ -30,6 +30,8 @@ def make_county(folder: Path) -> None:
     root = init_county(folder / "county", *QINGXI)
     county, repo = YearCounty(folder), Repo(root)
     repo.git("config", "core.hooksPath", os.devnull)
+    # Git would take the move of a village's only ledger for that of its folder, and ask when it is undone.
+    repo.git("config", "merge.directoryRenames", "false")
     county.run("new-village", "qingxi", "qingshi", "青石村", "999901201000")
     county.run("new-village", "qingxi", "liushu", "柳树村", "999901202000")
     repo.write("site_config/county.yaml", _SETTINGS)

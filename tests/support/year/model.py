@@ -117,7 +117,7 @@ class Model:
         money = sum(abs(now.get(purpose, 0) - was.get(purpose, 0)) for purpose in was | now)
         opened = self._own_change_of_opening(month, (new.opening or 0) - (old.opening or 0))
         reasons = new.reasons - old.reasons
-        if opened:
+        if new.opening != old.opening:
             reasons |= new.opening_reasons - old.opening_reasons
         is_changed = opened or old.entries != new.entries
         if month not in self.pages:
