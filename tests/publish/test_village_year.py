@@ -35,16 +35,18 @@ def assert_shows(site: Path, model: Model) -> None:
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - set(SHORT)))
 def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, seed):
     county, model = YearCounty(as_first_made(tmp_path_factory, make_county)), Model()
-    files, last_reasons, masked = {}, {}, set()
+    files, why_moved, masked = {}, {}, set()
     for step in plan_year(seed):
         print(step)  # a failure shows the history that led to it
         county.take(step)
+        why_moved |= {
+            month: step.reason for month, new in step.changes.items() if not (new and month in files)
+        }
         files = {month: ledger for month, ledger in (files | step.changes).items() if ledger}
-        last_reasons |= dict.fromkeys(step.changes, step.reason)
         masked |= {step.masked} - {""}
         if step.kind != Kind.PUBLISH:
             continue
-        model.publish(files, last_reasons)
+        model.publish(files, why_moved)
 
         assert_shows(county.site, model)
         assert served.files_naming(county.site, masked) == []

@@ -32,8 +32,8 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
     if not any(one.is_held_back and not one.item.is_private for one in checked.resources):
         return checked
     shown = ShownFiles(config.root / LOG)
-    files = {one.path: replace(one, was_shown=shown.was_last(one)) for one in package.resources}
-    changed = {path for path, one in files.items() if shown.online(path) and not one.was_shown}
+    files = {one.path: replace(one, was_shown=shown.last(one) == one.sha256) for one in package.resources}
+    changed = {path for path, one in files.items() if shown.last(one) and not one.was_shown}
     reader = PackageReader(config)
 
     def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:
@@ -47,7 +47,12 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
         earlier = {one.path: old for one in stopped if (old := _shown_version(one, shown, reader, config))}
         tried = check(files | earlier)
         for one in stopped:
-            files[one.path] = _chosen(files[one.path], one, earlier.get(one.path), tried[one.path])
+            path, old = one.path, tried[one.path]
+            if not old.is_held_back and _errors(one) <= _errors(old):
+                # The change brings no error of its own: the shown version disagrees in the same way.
+                files[path] = replace(files[path], was_shown=True)
+            elif shown.is_online(path):
+                files[path] = _chosen(files[path], one, earlier.get(path), old)
         judged = check(files)
     return replace(package, resources=tuple(judged.values()))
 
@@ -58,9 +63,6 @@ def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked
         why = _("这份克隆里没有它（是浅克隆，或清除过个人信息）")
     elif old_checked.is_held_back:
         why = _("它也通不过现在的检查")
-    elif _errors(checked) <= _errors(old_checked):
-        # The change brings no error of its own: the shown version disagrees in the same way.
-        return replace(file, was_shown=True)
     elif drops_a_text(old, file.committed or b""):
         why = _("这次还删改了文字或票据，可能是要去掉姓名")
     else:
@@ -78,10 +80,10 @@ def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:
 def _shown_version(
     resource: Resource, shown: ShownFiles, reader: PackageReader, config: CountyConfig
 ) -> Resource | None:
-    """Return the version that is on the site; None where git lacks it, as it does after an erasure."""
+    """Return the version that was shown last; None where git lacks it, as it does after an erasure."""
     folder = config.settings.content
     below = resource.path.removeprefix(f"{config.display_path(folder)}/")
-    content = committed_version(folder, below, shown.online(resource.path))
+    content = committed_version(folder, below, shown.last(resource))
     return None if content is None else replace(reader.read_version(resource, content), was_shown=True)
 
 

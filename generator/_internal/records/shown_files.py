@@ -13,11 +13,15 @@ from generator._internal.model.shown_records import ShownState, read_aspects
 
 
 class _Shown(NamedTuple):
-    """Name and SHA-256 of each version ``ever`` shown, and of each record's ``last`` unless withheld."""
+    """Name and SHA-256 of each version ``ever`` shown, and of each record's ``newest`` unless withheld.
+
+    By path, the SHA-256 that was shown ``last``, and of a record that is ``offline`` now that of its file.
+    """
 
     ever: set[tuple[str, str]]
-    last: set[tuple[str, str]]
-    online: dict[str, str]
+    newest: set[tuple[str, str]]
+    last: dict[str, str]
+    offline: dict[str, str | None]
 
 
 @frozen
@@ -29,19 +33,22 @@ class ShownFiles:
     def __contains__(self, resource: object) -> bool:
         return isinstance(resource, Resource) and (_name(resource.path), resource.sha256) in self._read().ever
 
-    def was_last(self, resource: Resource) -> bool:
-        """Return whether the record's page showed these very bytes when it last had one."""
-        if online := self.online(resource.path):
-            return online == resource.sha256
-        return (_name(resource.path), resource.sha256) in self._read().last
+    def last(self, resource: Resource) -> str:
+        """Return the SHA-256 of the version last shown; "" if none was, or these very bytes are withheld."""
+        shown = self._read()
+        if resource.path not in shown.last:
+            # Its village may have moved.
+            return resource.sha256 if (_name(resource.path), resource.sha256) in shown.newest else ""
+        return "" if shown.offline.get(resource.path) == resource.sha256 else shown.last[resource.path]
 
-    def online(self, path: str) -> str:
-        """Return the SHA-256 of the version that is on the site; "" if none is."""
-        return self._read().online.get(path, "")
+    def is_online(self, path: str) -> bool:
+        """Return whether the last publication shows a version of the record."""
+        shown = self._read()
+        return path in shown.last and path not in shown.offline
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown(set(), set(), {})
+            return _Shown(set(), set(), {}, {})
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -56,6 +63,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
     digests: dict[str, str | None] = {}
     aspects: dict[str, str | None] = {}
     last: dict[str, str] = {}
+    offline: dict[str, str | None] = {}
     ever = set()
     for entry in read_log(log.read_bytes())[0]:
         changed = {
@@ -68,10 +76,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
             if digest and text and read_aspects(text).get("state") != ShownState.HELD:
                 ever.add((_name(path), digest))
                 last[path] = digest
-            elif text:
-                last.pop(path, None)
-    return _Shown(
-        ever,
-        online={path: digest for path, digest in last.items() if aspects[path]},
-        last={(_name(path), digest) for path, digest in last.items()},
-    )
+                offline.pop(path, None)
+            else:
+                offline[path] = digest
+    return _Shown(ever, {(_name(path), last[path]) for path in last if not offline.get(path)}, last, offline)

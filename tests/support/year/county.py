@@ -67,7 +67,7 @@ class YearCounty:
             case Kind.MERGE:
                 git("merge", "--no-commit", "other")
             case Kind.CARRY:
-                self.run("carry")
+                self.run("carry", codes=(0, 1))
             case Kind.BRANCH:
                 git("checkout", "-B", "other")
                 self._write(step)

@@ -56,21 +56,35 @@ class Model:
         # By how much each correction, of itself, moved its month's closing.
         self._moves: list[tuple[Month, Decimal]] = []
 
-    def publish(self, files: Mapping[Month, Ledger], why_deleted: Mapping[Month, str]) -> None:
+    def publish(self, files: Mapping[Month, Ledger], why_moved: Mapping[Month, str]) -> None:
+        """Publish ``files``; ``why_moved`` has the reason with which each last came or went."""
         self._closings = {}
-        self._deleted |= self._last_shown.keys() - files.keys()
+        for month in self._last_shown.keys() - files.keys() - self._deleted:
+            self._remove(month, why_moved[month])
+            self._deleted.add(month)
         for month in sorted({*files, *self.pages}):
             if ledger := self._version_to_show(month, files):
-                self._report_change(month, ledger)
+                self._report_change(month, ledger, why_moved[month])
                 self._show(month, ledger, is_waiting=ledger != files[month])
                 continue
             if month in files and not files[month].has_typo:
                 # It is withheld for its opening, and the months that continue from it are as far behind.
                 self._close(month, files[month], files[month].opening)
-            if self.pages.pop(month, None):
-                money = sum(abs(entry.amount) for entry in self._last_shown[month].entries)
-                reasons = [why_deleted[month]] if month not in files and why_deleted[month] else []
-                self.corrections.append(Correction(month.file, REMOVED, money, reasons))
+            if month in self.pages:
+                self._remove(month, "")
+
+    def _remove(self, month: Month, reason: str) -> None:
+        self.pages.pop(month, None)
+        self._cancel_removals(month)
+        money = sum(abs(entry.amount) for entry in self._last_shown[month].entries)
+        self.corrections.append(Correction(month.file, REMOVED, money, [reason] if reason else []))
+
+    def _cancel_removals(self, month: Month) -> None:
+        """Let a table count only while it is away, and only once."""
+        self.corrections = [
+            one._replace(money=Decimal(0)) if (one.file, one.kind) == (month.file, REMOVED) else one
+            for one in self.corrections
+        ]
 
     def _version_to_show(self, month: Month, files: Mapping[Month, Ledger]) -> Ledger | None:
         if month not in files:
@@ -109,7 +123,7 @@ class Model:
         self._closings[month] = Closing(opening + ledger.net, carried + ledger.net)
         return carried - opening
 
-    def _report_change(self, month: Month, new: Ledger) -> None:
+    def _report_change(self, month: Month, new: Ledger, why_back: str) -> None:
         old = self._last_shown.get(month)
         if old is None:
             return
@@ -117,15 +131,13 @@ class Model:
         money = sum(abs(now.get(purpose, 0) - was.get(purpose, 0)) for purpose in was | now)
         opened = self._own_change_of_opening(month, (new.opening or 0) - (old.opening or 0))
         reasons = new.reasons - old.reasons
-        if new.opening != old.opening:
+        if month in self._deleted and why_back:
+            reasons |= {why_back}
+        if opened:
             reasons |= new.opening_reasons - old.opening_reasons
         is_changed = opened or old.entries != new.entries
         if month not in self.pages:
-            # A table that is back has cost only what differs.
-            self.corrections = [
-                one._replace(money=Decimal(0)) if (one.file, one.kind) == (month.file, REMOVED) else one
-                for one in self.corrections
-            ]
+            self._cancel_removals(month)
         if is_changed or month not in self.pages:
             kind = CHANGED if is_changed and month not in self._deleted else RESTORED
             self.corrections.append(Correction(month.file, kind, money + abs(opened), sorted(reasons)))

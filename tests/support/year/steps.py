@@ -77,6 +77,7 @@ class _Clerk:
         self._writes_opening = self._random.choice((0.2, 0.6, 0.9))
         self._files: dict[Month, Ledger] = {}
         self._steps: list[Step] = []
+        self._removals: dict[Month, str] = {}
         self._replaced: list[Changes] = []
 
     def live(self) -> list[Step]:
@@ -143,14 +144,16 @@ class _Clerk:
 
     def _delete(self) -> None:
         for month, _ledger in self._pick():
-            self._add(Kind.DELETE, {month: None}, next(self._reasons))
+            self._add(Kind.DELETE, {month: None}, self._why_gone(month))
 
     def _move(self) -> None:
         for month, ledger in self._pick():
             target = month._replace(village=VILLAGES[month.village == VILLAGES[0]])
-            reason = next(self._reasons)
-            moved = replace(ledger, reasons=ledger.reasons | {reason})
-            self._add(Kind.MOVE, {month: None, target: moved}, reason)
+            self._add(Kind.MOVE, {month: None, target: ledger}, self._why_gone(month))
+
+    def _why_gone(self, month: Month) -> str:
+        """Return one reason for each file: the log cannot tell which of a day's deletions it published."""
+        return self._removals.setdefault(month, next(self._reasons))
 
     def _revert(self) -> None:
         """Undo a step whose files nobody has touched since, so that git meets no conflict."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import pairwise
+from itertools import islice, pairwise
 from math import inf
 
 from generator._internal.diff.file_diff import (
@@ -211,6 +211,10 @@ def _by_log(
             day = max(after.day if after.line else after.as_of, before.day)
             bare = Correction(file.path, file.subject, day, "", "", "", "", kind, changes, max(day, since))
             versions = _without_reverted(versions, before.digest, contents) or versions
+            if kind == CorrectionKind.RESTORED and versions:
+                # The file may have got its content in another folder, before the commit that brought it back.
+                arrivals = (one for one in file.versions[next_index:] if one.path.endswith(after.path))
+                versions = list(dict.fromkeys((*versions, *islice(arrivals, 1))))
             earlier = file.versions[1 : index + 1]
             correction = with_commits(replace(bare, before=before, after=after), versions, read, earlier)
             since = correction.since

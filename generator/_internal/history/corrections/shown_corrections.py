@@ -55,6 +55,7 @@ from generator._internal.model.shown_records import (
     ShownVillage,
     read_aspects,
 )
+from generator._internal.model.table import ZERO
 from generator._internal.records.record_path import RecordPath, shown_subject
 from generator._internal.records.source_file import COMMITMENT_SUFFIX
 
@@ -112,13 +113,19 @@ def with_shown(
 def _with_undone(newest_first: Iterable[Correction], *, counts_next: bool) -> Iterator[Correction]:
     """Mark each removal after which the same table was shown again; ``counts_next``: or is about to be."""
     is_back: dict[str, bool] = {}
+    removed: set[str] = set()
     for entry in newest_first:
         if entry.kind == CorrectionKind.REMOVED:
-            yield replace(entry, is_undone=is_back.get(entry.path, False))
+            # A withheld table that was then deleted counts once, with its deletion.
+            shown = replace(entry.shown, money=ZERO) if entry.shown and entry.path in removed else entry.shown
+            yield replace(entry, shown=shown, is_undone=is_back.get(entry.path, False))
+            removed.add(entry.path)
             continue
         yield entry
         item = entry.subject.item
         shows_rows = entry.kind == CorrectionKind.RESTORED or entry.before is not None
+        if shows_rows:
+            removed.discard(entry.path)
         if shows_rows and item and not item.is_private and (counts_next or not entry.is_waiting):
             is_back[entry.path] = not (entry.is_replaced or entry.changes.refusal)
 

@@ -66,6 +66,8 @@ def with_commits(
         versions = versions[-1:]
     elif len(versions) > 1 or versions[0].joins_branches:
         edits, makers = _traced(correction, versions, read, earlier)
+        if correction.kind == CorrectionKind.RESTORED:
+            makers = list(dict.fromkeys((*makers, versions[-1])))
         correction, versions = replace(correction, edits=edits), makers or versions
     reviewers = dict.fromkeys(version.trailers.reviewed for version in versions)
     roles = tuple(dict.fromkeys(version.role for version in versions))
@@ -92,10 +94,12 @@ def _traced(
     by_value = {cell._replace(name=""): version for cell, version in writers.items()}
     edits, places, makers = [], {_WHOLE}, set()
     for row, column, cell, _mended in _written(correction.changes):
-        places.add(cell._replace(value=""))
         if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
             edits.append(Edit(row, column, version.commit.id, version.reason))
             makers.add(version)
+            # The reason of an overwritten value must not seem to explain one that has none.
+            if version.reason:
+                places.add(cell._replace(value=""))
     makers |= {version for version, place in touched if place in places}
     return tuple(edits), [version for version in (*earlier, *versions) if edits and version in makers]
 
