@@ -64,6 +64,17 @@ def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figu
     assert "49,000元 → 9,000元" in county.served("corrections/index.html")
 
 
+def test_an_opening_typed_in_after_a_gap_corrects_no_figure_where_none_was_shown(county: ShownCounty):
+    november = SEPTEMBER.replace("2026-09", "2026-11")
+    county.write(november, (county.root / SEPTEMBER).read_text("utf-8").replace("2026-09", "2026-11"))
+    county.publish()
+    county.edit(november, BLANK, "上月结转,,,9000.00,")
+    county.publish()
+
+    assert "9,000.00" in county.served("finance/2026-11/index.html")
+    assert [one for one in county.corrections() if one["money"] != "0.00"] == []
+
+
 def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCounty):
     delete_august(county)
     county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
@@ -127,7 +138,8 @@ def test_a_table_renamed_to_a_month_that_was_withdrawn_loses_neither_history(cou
     told = county.corrections()
 
     withdrawn = sorted((one["title"], one["money"]) for one in told if one["kind"] == "整份撤下")
-    assert withdrawn == [("2026年8月 财务收支", "1000.00"), ("2026年9月 财务收支", "70.00")]
+    assert withdrawn == [("2026年8月 财务收支", "0.00"), ("2026年9月 财务收支", "70.00")]
+    assert "1000.00" in str([one["changes"] for one in told if one["kind"] == "重新放上"])
     assert "找不到" not in str(told)
 
 

@@ -58,14 +58,16 @@ def test_a_ledger_whose_unit_changed_while_it_was_held_back_is_reported_with_the
     county.begin()
     schema = (county.root / "schemas/finance.yaml").read_text("utf-8")
     county.edit(AUGUST, "1000.00", "一千")
+    county.edit(AUGUST, "维修水渠", "某某")
     county.publish()
     county.write("schemas/finance.yaml", schema.replace("unit: 元", "unit: 万元"))
     county.publish()
 
     county.edit(AUGUST, "一千", "1000.00")
+    county.edit(AUGUST, "某某", "维修水渠")
     county.publish()
 
-    assert amounts(county) == [("整份撤下", "1000.00"), ("重新放上", "9999000.00")]
+    assert amounts(county) == [("整份撤下", "0.00"), ("重新放上", "9999000.00")]
 
 
 @pytest.mark.soak

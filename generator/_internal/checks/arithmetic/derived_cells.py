@@ -47,9 +47,11 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
     return replace(package, resources=tuple(completed[resource.path] for resource in package.resources))
 
 
-def complete_without_gaps(resources: Sequence[Resource]) -> Iterator[tuple[Resource, Amounts]]:
-    """Yield ``resources``, completed as if missing periods were empty, each with its derived amounts."""
-    return _complete_all(resources, lambda _name: _Everything(), _Everything())
+def complete_as_shown(
+    resources: Sequence[Resource], nil_of: Callable[[str], Nil]
+) -> Iterator[tuple[Resource, Amounts]]:
+    """Yield published ``resources`` completed, each with its derived amounts; none is asked about."""
+    return _complete_all(resources, nil_of, _Everything())
 
 
 class _Everything:

@@ -8,11 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from math import inf
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.arithmetic.derived_amounts import Amounts
-from generator._internal.checks.arithmetic.derived_cells import complete_without_gaps
+from generator._internal.checks.arithmetic.derived_cells import complete_as_shown
+from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.file_diff import FileChanges, Tables, compare_read
@@ -27,7 +29,9 @@ from generator._internal.history.public_versions import (
 from generator._internal.history.timeline import Timeline
 from generator._internal.messages import N_
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import Package, Resource
+from generator._internal.model.shown_records import NIL
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.record_path import RecordPath, shown_subject
@@ -71,14 +75,17 @@ class ShownAmounts:
         )
         if was_typed == is_typed or not (had_empty or has_empty):
             return compare_read(old, new, subject)
-        first = (
-            self._with_computed_cells(old[""], item, earlier, self._last_line(earlier, later))
-            if had_empty
-            else old[""]
-        )
+        first = old[""]
+        # While a period before it was missing, a ledger was shown without its balances.
+        for line in reversed(self._lines_showing(earlier, later) if had_empty else []):
+            first = self._with_computed_cells(old[""], item, earlier, line)
+            if not _filled_derived_cells(first, derived)[1]:
+                break
         second = self._with_computed_cells(new[""], item, later, later.line) if has_empty else new[""]
         changes = compare_read({"": first}, {"": second}, subject)
         if _filled_derived_cells(first, derived)[1] != _filled_derived_cells(second, derived)[1]:
+            if item.has_check(RunningBalance):
+                return compare_read(old, new, subject)
             return replace(changes, refusal=changes.refusal or _UNKNOWN)
         return changes
 
@@ -91,17 +98,30 @@ class ShownAmounts:
             if amount is not None and table.column(name)[row] == amount
         }
 
-    def _last_line(self, version: PublicVersion, following: PublicVersion) -> int:
-        """Return the last line of the log that showed ``version`` before the ``following`` one."""
-        last, record = version.line, self._name(version)
+    def _lines_showing(self, version: PublicVersion, following: PublicVersion) -> list[int]:
+        """Return the lines of the log that showed ``version`` before the ``following`` one."""
+        numbers, record = [version.line], self._name(version)
         is_shown = True
         for line in self._lines:
             if version.line < line.number < (following.line or inf):
                 aspects = line.shown.get(record)
                 is_shown = is_shown if aspects is None else bool(aspects) and not is_held_back(aspects)
                 is_same = _digest_at(self._logged.get(record, ()), line.number) == version.digest
-                last = line.number if is_shown and is_same else last
-        return last
+                if is_shown and is_same:
+                    numbers.append(line.number)
+        return numbers
+
+    def _nil(self, owner: str, line: int, item: str) -> set[tuple[Period, str]]:
+        """Return an item's periods that are declared 本期无, or were in the publication ``line``."""
+        logged = {name: text for one in self._lines if one.number <= line for name, text in one.shown.items()}
+        stems = [declared.stem for declared in nil_lines(self._package, item)]
+        start, end = f"{owner}{item}/", f".{NIL}"
+        stems += (
+            name[len(start) : -len(end)]
+            for name, text in logged.items()
+            if text and name.startswith(start) and name.endswith(end)
+        )
+        return set(map(read_stem, stems))
 
     def _with_computed_cells(
         self, table: TextTable, item: DisclosureItem, version: PublicVersion, line: int
@@ -132,7 +152,8 @@ class ShownAmounts:
                 resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
             )
             self._completed[key] = {
-                one.path: (one.table, amounts) for one, amounts in complete_without_gaps(with_books(ordered))
+                one.path: (one.table, amounts)
+                for one, amounts in complete_as_shown(with_books(ordered), partial(self._nil, owner, line))
             }
         return self._completed[key].get(record, (Table.empty(item.schema), {}))
 
