@@ -43,6 +43,7 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
             month: step.reason for month, new in step.changes.items() if not (new and month in files)
         }
         files = {month: ledger for month, ledger in (files | step.changes).items() if ledger}
+        model.given.add(step.reason)
         masked |= {step.masked} - {""}
         if step.kind != Kind.PUBLISH:
             continue

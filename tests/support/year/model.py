@@ -51,6 +51,9 @@ class Model:
         self.pages: dict[Month, Page] = {}
         self.corrections: list[Correction] = []
         self._last_shown: dict[Month, Ledger] = {}
+        # All reasons ``given`` so far, and by month those from before its shown version.
+        self.given: set[str] = set()
+        self._earlier_reasons: dict[Month, set[str]] = {}
         self._deleted: set[Month] = set()
         self._closings: dict[Month, Closing] = {}
         # By how much each correction, of itself, moved its month's closing.
@@ -112,6 +115,8 @@ class Model:
         behind = self._close(month, ledger, opening)
         balances = [] if opening is None else [brought, balance]
         self.pages[month] = Page(rows, balances, is_waiting, behind)
+        if self._last_shown.get(month) != ledger:
+            self._earlier_reasons[month] = set(self.given)
         self._last_shown[month] = ledger
         self._deleted.discard(month)
 
@@ -134,7 +139,7 @@ class Model:
         if month in self._deleted and why_back:
             reasons |= {why_back}
         if opened:
-            reasons |= new.opening_reasons - old.opening_reasons
+            reasons |= new.opening_reasons - self._earlier_reasons[month]
         is_changed = opened or old.entries != new.entries
         if month not in self.pages:
             self._cancel_removals(month)

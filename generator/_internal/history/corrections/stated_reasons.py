@@ -112,7 +112,7 @@ def _writers(
     Who makes a cell or a line readable again only finishes the change that broke it.
     """
     writers: _Writers = {}
-    touched = []
+    touched: list[tuple[FileVersion, _Cell]] = []
     before: Tables = {}
     is_broken = False
     # A slip in a document's punctuation may still parse, as other cells.
@@ -128,6 +128,14 @@ def _writers(
         after = tables_by_part(new, subject)
         changes = compare_read(before, after, subject) if after else MISSING
         rewritten = explained[1] if is_broken else explained[1] - _lines(new)
+        names = {
+            t.name_of(row.before): t.name_of(row.after) for t in changes.tables for row in t.entered.changed
+        }
+        touched += [
+            (one, at._replace(name=names[at.name]))
+            for one, at in touched
+            if names.get(at.name, at.name) != at.name
+        ]
         cells = list(_written(changes))
         for _row, _column, cell, mended in cells:
             if cell not in writers:
