@@ -61,4 +61,4 @@ def test_a_killed_process_s_draft_is_removed_and_a_live_one_stays(tmp_path: Path
 
     remove_leftovers(tmp_path, "b.csv")
 
-    assert sorted(entry.name for entry in tmp_path.iterdir()) == sorted(others)
+    assert sorted(entry.name for entry in tmp_path.iterdir()) == sorted(set(others))
