@@ -62,10 +62,11 @@ def with_commits(
     """
     if not versions:
         return correction
+    outdated: set[FileVersion] = set()
     if correction.kind == CorrectionKind.REMOVED:
         versions = versions[-1:]
     elif len(versions) > 1 or versions[0].joins_branches:
-        edits, makers = _traced(correction, versions, read, earlier)
+        edits, makers, outdated = _traced(correction, versions, read, earlier)
         if correction.kind == CorrectionKind.RESTORED:
             makers = list(dict.fromkeys((*makers, versions[-1])))
         correction, versions = replace(correction, edits=edits), makers or versions
@@ -75,7 +76,9 @@ def with_commits(
         correction,
         role=_("、").join(roles),
         roles=roles,
-        reason=_("；").join(dict.fromkeys(version.reason for version in versions if version.reason)),
+        reason=_("；").join(
+            dict.fromkeys(one.reason for one in versions if one.reason and one not in outdated)
+        ),
         reviewed=_("、").join(reviewers) if all(reviewers) else "",
         commit=versions[-1].commit.short,
         claimed=versions[-1].commit.day,
@@ -85,23 +88,31 @@ def with_commits(
 
 def _traced(
     correction: Correction, versions: Sequence[FileVersion], read: Read, earlier: Sequence[FileVersion]
-) -> tuple[tuple[Edit, ...], list[FileVersion]]:
-    """Return who wrote each cell of a correction, and the versions that have a part in it."""
+) -> tuple[tuple[Edit, ...], list[FileVersion], set[FileVersion]]:
+    """Return who wrote each cell, the versions with a part in it, and those whose reason is outdated."""
     merge = next((version for version in reversed(versions) if version.joins_branches), None)
     writers, touched = _writers(versions, correction.subject, read)
     known = _writers(earlier, correction.subject, read)[0] | writers if merge else writers
     # A later commit may have given the row another name.
     by_value = {cell._replace(name=""): version for cell, version in writers.items()}
     edits, places, makers = [], {_WHOLE}, set()
+    silent = set()
     for row, column, cell, _mended in _written(correction.changes):
+        places.add(cell._replace(value=""))
         if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
             edits.append(Edit(row, column, version.commit.id, version.reason))
             makers.add(version)
-            # The reason of an overwritten value must not seem to explain one that has none.
-            if version.reason:
-                places.add(cell._replace(value=""))
+            if not version.reason:
+                silent.add(cell._replace(value=""))
+    # The reason of an overwritten value must not seem to explain one that has none.
+    explained = places - silent
+    explaining = makers | {version for version, place in touched if place in explained}
     makers |= {version for version, place in touched if place in places}
-    return tuple(edits), [version for version in (*earlier, *versions) if edits and version in makers]
+    return (
+        tuple(edits),
+        [version for version in (*earlier, *versions) if edits and version in makers],
+        makers - explaining,
+    )
 
 
 def _writers(

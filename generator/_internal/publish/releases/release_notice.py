@@ -40,7 +40,7 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
             message = _("{slug} 有公开过的网页撤下了（写了 --drop，或清除个人信息以后不能留旧网页）：{why}")
             yield message.format(slug=village.slug, why=_why(village))
     if notice.waiting:
-        yield _("{paths} 的改动有错误，没有发布，网页上仍是原来公开的；请改好再推送").format(
+        yield _("{paths} 的改动有错误，网页上仍是原来公开的；请改好再推送").format(
             paths=_listed(notice.waiting)
         )
     if notice.hidden:
