@@ -132,7 +132,7 @@ def test_villages_that_exchange_their_addresses_keep_their_lists(county: HookedS
 def test_a_deleted_record_and_one_that_an_error_holds_back_are_named(county: HookedServer):
     county.git("rm", "--quiet", AUGUST)
     county.edit(NEIGHBOURS, "1000.00", "1000.0o")
-    county.edit(NEIGHBOURS, "维修水渠", "某某")
+    county.edit(NEIGHBOURS, "修剪竹林", "某某")
 
     said = publish(county)
 
