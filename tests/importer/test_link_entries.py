@@ -137,15 +137,6 @@ def test_under_a_schema_without_the_column_the_summary_cites_the_contract(root: 
     assert cells(table, "摘要") == ["收村口1号门面租金（合同 2026-01）"]
 
 
-def test_a_link_stays_with_its_number_when_equal_entries_change_places(root: Path):
-    hand_in(root, 7, f"{RENT},记-001,合同 2026-01", f"{RENT},记-002,合同 2026-02", more=",凭证号,关联")
-
-    table = hand_in(root, 7, f"{RENT},记-002", f"{RENT},记-001", more=",凭证号")
-
-    assert cells(table, "序号") == ["003", "002"]
-    assert cells(table, "关联") == ["合同 2026-02", "合同 2026-01"]
-
-
 def test_words_only_propose_a_loan(root: Path):
     table = hand_in(root, 7, "向农商行借款,50000,", "归还修路借款,,10000", "付修路借款利息,,210")
 

@@ -204,10 +204,7 @@ def import_tables(
         if sheet.item.name != LEDGER:
             return *_as_stored(file, sheet, config, options, as_of, referred), ()
         published = _published(sheet, read_package(village), config, options)
-        draft = sheet
-        if published and not options.has_own_files:
-            numbered = with_kept_numbers(sheet, config, referred, _reverted(sheet, config, options))
-            draft = with_published_links(sheet, numbered, published)
+        draft = with_published_links(sheet, published) if published and not options.has_own_files else sheet
         draft, findings = _as_stored(file, draft, config, options, as_of, referred)
         others = (
             with_kept_numbers(other, config, (), _reverted(other, config, options))

@@ -1,4 +1,4 @@
-"""Finds the published entries that are worded like a row of a corrected ledger."""
+"""Finds the published entry that a row of a corrected ledger stands for."""
 
 from __future__ import annotations
 
@@ -26,8 +26,14 @@ def rows_by_day(tables: Iterable[Table]) -> dict[str, list[Cells]]:
     return rows
 
 
-def rows_like(record: Record, published: Sequence[Cells], schema: TableSchema) -> list[Cells]:
-    """Return the ``published`` rows with the summary of ``record``; if some have its amounts too, those."""
+def rows_like(
+    record: Record, published: Sequence[Cells], schema: TableSchema, records: Sequence[Record] = ()
+) -> list[Cells]:
+    """Return those of the ``published`` rows of its day that ``record`` may stand for.
+
+    They have its summary. Of several, it is the one with the same amounts, else those that no other of that
+    day's ``records`` stands for.
+    """
     lead = schema.name_of("lead") or ""
     money = [name for role in ("income", "expense") if (name := schema.name_of(role))]
 
@@ -41,7 +47,13 @@ def rows_like(record: Record, published: Sequence[Cells], schema: TableSchema) -
     old = [row for row in published if summary(row) == own]
     if not old:
         return [row for row in published if _MASKED in row[lead] and amounts(row) == own_amounts]
-    return [row for row in old if amounts(row) == own_amounts] or old
+    new = [other for other in records if summary(other.cells) == own]
+    same = [row for row in old if amounts(row) == own_amounts]
+    twins = [other for other in new if amounts(other.cells) == own_amounts]
+    if same and len(same) == len(twins):
+        # Only their order tells equal payments apart.
+        return [row for row, twin in zip(same, twins, strict=True) if twin is record]
+    return same or [row for row in old if all(amounts(row) != amounts(one.cells) for one in new)] or old
 
 
 def agreed(cells: Iterable[str]) -> str:

@@ -74,23 +74,18 @@ class LinkOffer:
         return LinkOffer(self.record, choices, name != _NONE, is_earlier) if is_known else self
 
 
-def with_published_links(
-    draft: ParsedTable, numbered: ParsedTable, published: Mapping[str, Sequence[Cells]]
-) -> ParsedTable:
-    """Return a ledger with the links that its entries are ``published`` with, and that its sheet lacks.
-
-    A link follows the number that its row keeps in ``numbered``, unless the row is now about something else.
-    """
+def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Cells]]) -> ParsedTable:
+    """Return a ledger with the links that its entries are ``published`` with, and that its sheet lacks."""
     schema = draft.item.schema
-    lead = schema.name_of("lead") or ""
+    day, lead = schema.name_of("date") or "", schema.name_of("lead") or ""
     columns = [name for name in map(schema.name_of, _ROLES) if name]
-    key = schema.primary_key or (schema.name_of("date") or "",)
-    by_key: dict[tuple[str, ...], list[Cells]] = {}
-    for row in (row for of_day in published.values() for row in of_day):
-        by_key.setdefault(tuple(row.get(name, "") for name in key), []).append(row)
+    by_day: dict[str, list[Record]] = {}
+    for record in draft.records:
+        by_day.setdefault(record.cells.get(day, ""), []).append(record)
     records = []
-    for record, stored in zip(draft.records, numbered.records, strict=True):
-        rows = rows_like(record, by_key.get(tuple(stored.cells.get(name, "") for name in key), ()), schema)
+    for record in draft.records:
+        when = record.cells.get(day, "")
+        rows = rows_like(record, published.get(when, ()), schema, by_day[when])
         unstated = (name for name in columns if not record.cells[name])
         kept = {name: cell for name in unstated if (cell := agreed(row.get(name, "") for row in rows))}
         if (summary := agreed(row[lead] for row in rows)) and summary.startswith(f"{record.cells[lead]}（"):

@@ -7,7 +7,6 @@ from operator import eq
 
 from generator._internal.diff.renumbered_rows import Pairing
 from generator._internal.diff.text_table import normalise_number
-from generator._internal.importer.recognise.published_rows import CITATION
 from generator._internal.importer.write.keep_parties import Names
 from generator._internal.importer.write.table_csv import Row
 from generator._internal.model.item import DisclosureItem, Field
@@ -38,10 +37,7 @@ def paired_rows(
         """Return the compared cells of each row, followed by all its parties and by its payee alone."""
         return {
             index: (
-                *(
-                    normalise_number(row[at]) if is_number else CITATION.sub("", row[at])
-                    for at, is_number in positions
-                ),
+                *(normalise_number(row[at]) if is_number else row[at] for at, is_number in positions),
                 *("\n".join(parties.get(index, ())[:width]).strip() or nobody for width in (None, 1)),
             )
             for index, row in enumerate(rows)
