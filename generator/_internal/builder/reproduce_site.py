@@ -27,7 +27,7 @@ from generator._internal.model.receipt import stored_name
 from generator._internal.model.shown_records import NAME as SHOWN
 from generator._internal.model.shown_records import ShownVillage, read_shown
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 _DIGEST = re.compile("[0-9a-f]{64}")
 

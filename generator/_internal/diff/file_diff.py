@@ -33,8 +33,7 @@ from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.csv_file import saved_table
 from generator._internal.records.full_form import full_form
 from generator._internal.records.record_path import RecordPath
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
-from generator._internal.records.stored_files import format_of
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, format_of
 
 # The tables of one version by part.
 Tables = Mapping[str, TextTable]

@@ -28,6 +28,8 @@ LAYOUTS = (
 # What a cell of a boolean column may hold: the defaults of Table Schema, and the words that a clerk writes.
 TRUE_TEXTS = ("是", "true", "True", "TRUE", "1")
 FALSE_TEXTS = ("否", "false", "False", "FALSE", "0")
+# The suffixes that the file of a record can have.
+FORMATS = ("csv", "yaml", "md", "txt")
 CADENCES = ("monthly", "quarterly", "half_yearly", "yearly", "event", "standing")
 CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "half", "yearly": "year"}
 
@@ -297,6 +299,7 @@ class DisclosureItem:
     natures: Mapping[str, Nature] = field(default_factory=dict)
     yearly: tuple[str, ...] = ()
     updated_quarterly: tuple[str, ...] = ()
+    other_formats: tuple[str, ...] = ()
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:
@@ -310,6 +313,11 @@ class DisclosureItem:
             *self.schema.fields,
             *(field for part_schema in self.parts.values() for field in part_schema.fields),
         )
+
+    @property
+    def formats(self) -> tuple[str, ...]:
+        """Return the suffixes that its files may have; the program writes the first."""
+        return ("yaml", *self.other_formats) if self.is_document else ("csv",)
 
     def is_valid_on(self, day: date) -> bool:
         """Return whether this version governs a period that ends on ``day``."""

@@ -28,7 +28,7 @@ from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.releases.village_trees import DisplayedList
 from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 from generator._internal.records.table_reader import TableReader
 from generator._internal.site.answers.plain_answers import closed_remarks, dated_sentence, totals_sentence
 from generator._internal.site.downloads.list_totals import read_totals_csv

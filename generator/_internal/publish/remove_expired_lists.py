@@ -38,7 +38,7 @@ from generator._internal.publish.releases.village_trees import (
     read_tree,
     trees_of,
 )
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 # Mostly no list has expired, so the code that renders pages is imported where it is used.
 if TYPE_CHECKING:

@@ -14,7 +14,8 @@ from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Township, Village
-from generator._internal.records.source_file import COMMITMENT_SUFFIX, PARTIES_SUFFIX, SourceFile
+from generator._internal.records.source_file import SourceFile
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, PARTIES_SUFFIX
 from generator._internal.records.village_file import (
     last_readable,
     neighbour_findings,

@@ -29,8 +29,8 @@ from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import read_register
 from generator._internal.records.shown_files import ShownFiles
-from generator._internal.records.source_file import PARTIES_SUFFIX, SourceFile
-from generator._internal.records.stored_files import format_of
+from generator._internal.records.source_file import SourceFile
+from generator._internal.records.stored_files import PARTIES_SUFFIX, format_of
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 from generator._internal.system.verbose import log_step
@@ -60,7 +60,7 @@ class PackageReader:
         seen: dict[tuple[str, str], str] = {}
         # Of two files for one period, the one with the right ending is read.
         for file in sorted(listing.files, key=self._has_wrong_suffix):
-            other = seen.setdefault((file.item, file.stem), file.display_path)
+            other = seen.setdefault((file.item, file.stem or file.name), file.display_path)
             if other != file.display_path:
                 findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
                 continue
@@ -270,7 +270,7 @@ def _path_findings(
 ) -> Iterator[Finding]:
     place = Place(file.display_path)
     suffix = suffix_of(item)
-    if format_of(ending) != suffix:
+    if format_of(ending) not in item.formats:
         yield Finding.of("file-type", place, item=item.title, suffix=suffix)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)

@@ -21,7 +21,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label, w
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ERASED, Table
-from generator._internal.records.source_file import PARTIES_SUFFIX
+from generator._internal.records.stored_files import PARTIES_SUFFIX
 from generator._internal.system.lazy_regex import lazy_regex
 
 HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)

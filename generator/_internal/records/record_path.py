@@ -11,7 +11,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.find_files import COUNTY
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import record_stem
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
@@ -21,7 +21,7 @@ _REGISTER = "publications.csv"
 class RecordPath:
     """What the path of a file below a content root says: the folder of its village, and its item if known.
 
-    ``name`` is the item's folder ("" for the village's own files), ``stem`` the file's name without suffix.
+    ``name`` is the item's folder ("" for the village's own files), ``stem`` the record's canonical stem.
     """
 
     path: str
@@ -71,8 +71,7 @@ def numbered_subject(item: DisclosureItem, slug: str) -> str:
 def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     """Return what the file at ``path`` (as findings name it) is about."""
     *folders, name = path.split("/")
-    suffix = COMMITMENT_SUFFIX if name.endswith(COMMITMENT_SUFFIX) else "." + name.rpartition(".")[2]
-    file_stem = name.removesuffix(suffix)
+    file_stem = record_stem(name) or name.rpartition(".")[0] or name
     if name == _REGISTER:
         return RecordPath(path, _village_in(folders), "", file_stem, None, config.catalogue.register.schema)
     if name in ("village.yaml", BANK_MARKS):

@@ -14,6 +14,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.column_parsers import KEPT
+from generator._internal.records.stored_files import record_stem
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.spellings import spell, spell_period, with_fen
 
@@ -45,7 +46,7 @@ class SavedTable:
 def period_of(file: str) -> Period | None:
     """Return the period that a file's name gives."""
     try:
-        return read_stem(file.rpartition("/")[2].rpartition(".")[0])[0]
+        return read_stem(record_stem(file))[0]
     except ValueError:
         return None
 

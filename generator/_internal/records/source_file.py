@@ -10,13 +10,16 @@ from io import FileIO
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import FORMATS
 from generator._internal.model.size_limits import TABLE_LIMIT, in_megabytes, size_limit
+from generator._internal.records.stored_files import (
+    COMMITMENT_SUFFIX,
+    SALT_SUFFIX,
+    format_of,
+    record_stem,
+)
 
-COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
-# Who is named beside the rows of a ledger; it lies in the private content folder.
-PARTIES_SUFFIX = ".parties.csv"
 SIZE_LIMIT = TABLE_LIMIT
-_RECORD_SUFFIXES = (".csv", ".yaml", ".yml", SALT_SUFFIX)
 
 
 @dataclass(slots=True, unsafe_hash=True)
@@ -33,11 +36,8 @@ class SourceFile:
 
     @property
     def stem(self) -> str:
-        """Return the file name up to its suffix."""
-        for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX):
-            if self.name.endswith(suffix):
-                return self.name.removesuffix(suffix)
-        return self.name.rpartition(".")[0] or self.name
+        """Return the canonical stem of its record; "" if its name states no period."""
+        return record_stem(self.name)
 
     @property
     def is_commitment(self) -> bool:
@@ -47,7 +47,7 @@ class SourceFile:
     @property
     def is_record(self) -> bool:
         """Return whether its suffix is one that records have."""
-        return self.name.lower().endswith(_RECORD_SUFFIXES)
+        return format_of(self.name) in FORMATS or self.is_commitment
 
     @property
     def suffix(self) -> str:

@@ -1,8 +1,22 @@
-"""Finds the files of records, whose suffix may be in capitals or .yml."""
+"""Maps the name of a file to its record, and a record to its file.
+
+A name holds a period in any clear spelling, among any other words. Addresses, downloads, the register and the
+log know a record only by its canonical stem: 2026年10月财务收支.csv is 2026-10.
+"""
 
 from __future__ import annotations
 
+import re
+from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
+
+from generator._internal.model.period import read_stem, stem_of
+
+COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
+# Who is named beside the rows of a ledger; it lies in the private content folder.
+PARTIES_SUFFIX = ".parties.csv"
+_OF_VILLAGE = ("village.yaml", "publications.csv")
 
 
 def format_of(name: str) -> str:
@@ -11,14 +25,45 @@ def format_of(name: str) -> str:
     return "yaml" if suffix == "yml" else suffix
 
 
+def record_stem(path: str) -> str:
+    """Return the canonical stem of the record in the file at ``path``; "" if its name states no period."""
+    return _read_name(path.rpartition("/")[2])[0]
+
+
+# All villages use much the same names.
+@lru_cache(maxsize=4_096)
+def _read_name(name: str) -> tuple[str, str]:
+    """Return the canonical stem, or "", and the suffix as it is written."""
+    own = next((suffix for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX) if name.endswith(suffix)), "")
+    written = name.removesuffix(own) if own else name.rpartition(".")[0] or name
+    suffix = name.removeprefix(written)
+    with suppress(ValueError):
+        return stem_of(*read_stem(written)), suffix
+    # Only the program names these files.
+    if own or name.endswith(PARTIES_SUFFIX) or name.startswith(".") or name in _OF_VILLAGE:
+        return "", suffix
+    # A name that is no UTF-8 is displayed in another form, by which git does not find the file.
+    if re.search("[\x00-\x1f\udc80-\udcff\ufffd]", name):
+        return "", suffix
+    from generator._internal.formats.cells.name_dates import period_in_name
+
+    words, _dashes, slug = written.rpartition("--")
+    if period := period_in_name(words):
+        with suppress(ValueError):
+            return stem_of(*read_stem(stem_of(period, slug.lower()))), suffix
+    period = period_in_name(written)
+    return period.text if period else "", suffix
+
+
 def stored_files(folder: Path, suffix: str = "csv", pattern: str = "*.*") -> list[Path]:
-    """Return the files of one format in ``folder``, sorted."""
-    return sorted(path for path in folder.glob(pattern) if format_of(path.name) == suffix)
+    """Return the files of one format in ``folder``, in the order of their periods."""
+    found = (path for path in folder.glob(pattern) if format_of(path.name) == suffix)
+    return sorted(found, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))
 
 
 def stored_file(folder: Path, stem: str, suffix: str = "csv") -> Path:
     """Return the file of a record as its folder spells it, or the path that a new one gets."""
     usual = folder / f"{stem}.{suffix}"
     # Windows finds a file under either spelling, but git and the log know only one.
-    found = (path for path in stored_files(folder, suffix) if path.stem == stem)
+    found = (path for path in stored_files(folder, suffix) if record_stem(path.name) == stem)
     return min(found, key=lambda path: path.name != usual.name, default=usual)

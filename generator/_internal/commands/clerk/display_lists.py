@@ -28,7 +28,8 @@ from generator._internal.model.resource import postings_of
 from generator._internal.privacy.redact.expire_lists import write_commitment
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.source_file import SALT_SUFFIX, read_bytes
+from generator._internal.records.source_file import read_bytes
+from generator._internal.records.stored_files import SALT_SUFFIX
 from generator._internal.system.atomic_write import write_atomic
 
 _SALT_BYTES = 32

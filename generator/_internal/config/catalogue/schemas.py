@@ -30,6 +30,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import (
     CADENCES,
     FALSE_TEXTS,
+    FORMATS,
     LAYOUTS,
     TRUE_TEXTS,
     DisclosureItem,
@@ -196,6 +197,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         schemes=schemes,
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
+        other_formats=disclosure.choices("other_formats", FORMATS),
         called=disclosure.texts("called"),
         suggested=_suggested(disclosure.section("suggested"), schema),
         natures=_natures(disclosure.section("natures"), schema),

@@ -29,7 +29,7 @@ from generator._internal.privacy.scan.scan_git import scan_message
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import office_phones
 from generator._internal.records.party_file import read_party_lines
-from generator._internal.records.source_file import PARTIES_SUFFIX
+from generator._internal.records.stored_files import PARTIES_SUFFIX
 
 LONGEST = 200
 _ROLE_LENGTH = 40

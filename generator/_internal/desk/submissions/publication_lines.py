@@ -26,8 +26,7 @@ from generator._internal.model.resource import RegisterKind
 from generator._internal.records.commitment_file import commitment_text, read_salt
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.publications_file import kept_register
-from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFFIX
-from generator._internal.records.stored_files import format_of
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX, format_of
 from generator._internal.records.table_reader import TableReader
 
 _SALT_BYTES = 32

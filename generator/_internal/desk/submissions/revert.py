@@ -48,7 +48,7 @@ from generator._internal.git.repository import CommitAuthor, GitRefusedError, bu
 from generator._internal.messages import _
 from generator._internal.programs.locked_keys import UnlockedKey
 from generator._internal.records.publications_file import kept_register
-from generator._internal.records.source_file import SALT_SUFFIX
+from generator._internal.records.stored_files import SALT_SUFFIX
 
 
 class _ChangedSinceError(GitRefusedError):

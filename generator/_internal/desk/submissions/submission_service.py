@@ -59,7 +59,7 @@ from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.records.find_files import ANSWERS, FLAG_FILES, INVOICES, County
-from generator._internal.records.source_file import PARTIES_SUFFIX
+from generator._internal.records.stored_files import PARTIES_SUFFIX
 from generator._internal.system.disk_errors import is_disk_full, require_room
 
 __all__ = [

@@ -63,7 +63,7 @@ from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.shown_records import ShownVillage
 from generator._internal.records.record_path import parse_record_path, shown_subject
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _VersionsByRecord = dict[str, tuple[PublicVersion, ...]]

@@ -57,7 +57,7 @@ from generator._internal.model.shown_records import (
 )
 from generator._internal.model.table import ZERO
 from generator._internal.records.record_path import RecordPath, shown_subject
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 
 def record_name(resource: Resource) -> str:

@@ -152,7 +152,7 @@ RECORDS: dict[str, Wording] = {
         N_(
             "请写成 2026-03、2026Q1、2026H1、2026 或 2026-03-15；后面可加 --名称，名称只用小写字母、数字和短横"
         ),
-        example="finance/2026-03--Draft.csv | name=2026-03--Draft.csv",
+        example="finance/2026-13.csv | name=2026-13.csv",
     ),
     "period-kind": Wording(
         N_("「{item}」的期间不应写成「{name}」"),

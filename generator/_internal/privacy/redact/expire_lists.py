@@ -18,7 +18,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import commitment_text
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.source_file import COMMITMENT_SUFFIX, SALT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX
 
 
 @frozen

@@ -17,7 +17,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label, w
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 SETTINGS, SCHEMAS = "site_config/county.yaml", "schemas/"
 _SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.yaml)")

@@ -23,7 +23,7 @@ from generator._internal.model.shown_records import WAITS, ShownState, ShownVill
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS)
 

@@ -20,7 +20,7 @@ from generator._internal.model.site import file_name
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 from generator._internal.site.parts.commitment_text import commitment_values
 
 Read = Callable[[str], bytes | None]

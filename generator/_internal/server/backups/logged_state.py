@@ -16,7 +16,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 # The aspects that all villages share: what they are made from, and their title in messages.
 _ASPECTS = {

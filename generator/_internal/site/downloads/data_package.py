@@ -15,7 +15,7 @@ from generator._internal.model.site import File, file_name
 from generator._internal.model.table import Table
 from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
-from generator._internal.records.source_file import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 from generator._internal.site.downloads.list_totals import SCHEMA, totals_csv
 from generator._internal.site.public_table import (
     UTF8_BOM,
