@@ -31,6 +31,7 @@ disclosure:
   question: 村里的钱从哪里来，花到哪里去，还剩多少？
   layout: ledger
   cadence: monthly
+  also_holds: finance_summary
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
   called: [现金收支, 银行收支, 收支明细, 收支账, 收支公开, 收支公示, 日记账, 流水账, 收支流水, 流水明细, 现金账, 银行账, 存款账, 财务公开, 财务公示, 财务明细, 财务流水, 收入明细, 支出明细, 开支公示, 开支明细, 收支情况, 收支一览, 收支登记, 收支公布, 收支台账, 流水, 明细账]

@@ -64,8 +64,9 @@ def compare_periods(
         if later not in snapshot.content_ids:
             continue
         looked_at += 1
-        other = parse_record_path(later, config)
-        changes = _changes(snapshot.read(path), snapshot.read(later), subject, other)
+        old, new = snapshot.read(path), snapshot.read(later)
+        subject, other = subject.holding(old), parse_record_path(later, config).holding(new)
+        changes = _changes(old, new, subject, other) if subject.name == other.name else None
         if changes:
             title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
             files.append(FileDiff(other, title, FileChangeKind.CHANGED, redacted(changes)))

@@ -155,7 +155,7 @@ def compare_states(
         is_lost = (old is None and former in before.content_ids) or (
             new is None and path in after.content_ids
         )
-        subject = parse_record_path(path, config)
+        subject = parse_record_path(path, config).holding(new or old)
         file_diff = _compared(old, new, former, subject, names, MISSING if is_lost else None)
         if file_diff is None:
             alike += 1

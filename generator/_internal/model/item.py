@@ -300,6 +300,8 @@ class DisclosureItem:
     yearly: tuple[str, ...] = ()
     updated_quarterly: tuple[str, ...] = ()
     other_formats: tuple[str, ...] = ()
+    # The item whose tables of sums may lie in this item's public folder.
+    also_holds: str = ""
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:

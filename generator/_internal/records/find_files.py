@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
-from dataclasses import field
+from dataclasses import field, replace
 from functools import partial
 from pathlib import Path
 
@@ -14,6 +14,7 @@ from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Township, Village
+from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.source_file import SourceFile
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, PARTIES_SUFFIX
 from generator._internal.records.village_file import (
@@ -282,6 +283,12 @@ def _item_files(
         return
     display_path = config.display_path(folder)
     entries = _entries(folder, config, findings, folders)
+    if versions[-1].is_private and not is_private:
+        for entry in list(entries):
+            file = SourceFile(entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, False)
+            if (file := placed(file, config)).item != item:
+                entries.remove(entry)
+                yield file
     if versions[-1].is_private != is_private:
         if versions[-1].is_private or item == LEDGER:
             suffix = PARTIES_SUFFIX if is_private else COMMITMENT_SUFFIX
@@ -301,6 +308,17 @@ def _item_files(
             yield SourceFile(
                 entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, is_private
             )
+
+
+def placed(file: SourceFile, config: CountyConfig) -> SourceFile:
+    """Return ``file``, as one of the item that its folder also holds if it has that item's shape."""
+    guest = config.catalogue.guest_of(file.item)
+    if guest is None or file.is_private or file.suffix.lower() != "csv":
+        return file
+    content = file.read()
+    if isinstance(content, bytes) and is_guest(content, config.catalogue.versions[file.item][-1], guest):
+        return replace(file, item=guest.name).holding(content)
+    return file
 
 
 def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:

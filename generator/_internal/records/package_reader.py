@@ -23,7 +23,7 @@ from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
 from generator._internal.records.csv_file import read_as_shown, read_csv
 from generator._internal.records.document_file import read_document
-from generator._internal.records.find_files import VillageFiles, list_files
+from generator._internal.records.find_files import VillageFiles, list_files, placed
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
@@ -59,8 +59,11 @@ class PackageReader:
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
         # Of two files for one period, the one with the right ending is read.
-        for file in sorted(listing.files, key=self._has_wrong_suffix):
-            other = seen.setdefault((file.item, file.stem or file.name), file.display_path)
+        for listed in sorted(listing.files, key=self._has_wrong_suffix):
+            file = placed(listed, self._config)
+            # The log knows a record by its folder, and the site by its item.
+            other = seen.setdefault((listed.item, file.stem or file.name), file.display_path)
+            other = seen.setdefault((file.item, file.stem or file.name), other)
             if other != file.display_path:
                 findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
                 continue

@@ -11,6 +11,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.find_files import COUNTY
+from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.stored_files import record_stem
 
 _NO_SCHEMA = TableSchema(())
@@ -30,6 +31,14 @@ class RecordPath:
     stem: str
     item: DisclosureItem | None
     schema: TableSchema
+    # The item that the file is of instead, if it has that item's shape.
+    guest: DisclosureItem | None = None
+
+    def holding(self, content: bytes | None) -> RecordPath:
+        """Return what the file is about, given the bytes of its newest version."""
+        if content and self.item and self.guest and is_guest(content, self.item, self.guest):
+            return replace(self, name=self.guest.name, item=self.guest, schema=self.guest.schema, guest=None)
+        return self
 
     @property
     def has_village(self) -> bool:
@@ -84,7 +93,18 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
         except ValueError:
             item = None
     schema = item.schema if item is not None else _NO_SCHEMA
-    return RecordPath(path, _village_in(folders), item_folder if item else "", file_stem, item, schema)
+    found = RecordPath(path, _village_in(folders), item_folder if item else "", file_stem, item, schema)
+    return _with_guest(found, config)
+
+
+def _with_guest(subject: RecordPath, config: CountyConfig) -> RecordPath:
+    item, path = subject.item, subject.path
+    if item is None or not config.catalogue.guest_of(item.name) or not path.lower().endswith(".csv"):
+        return subject
+    # A file among the private lists is a list, whatever its headings.
+    if item.is_private and not path.startswith(f"{config.display_path(config.settings.content)}/"):
+        return subject
+    return replace(subject, guest=config.catalogue.governing(item.also_holds, subject.period))
 
 
 def shown_subject(path: str, config: CountyConfig) -> RecordPath:

@@ -33,7 +33,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     old, new = _content(arguments[1]), _content(arguments[4])
     config = load_config(root, needs_private=False)
     path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
-    subject = parse_record_path(path, config)
+    subject = parse_record_path(path, config).holding(new or old)
     changes = compare_versions(old, new, subject)
     kind = (
         FileChangeKind.ADDED

@@ -91,6 +91,11 @@ class Catalogue:
         """Return the version of item ``name`` that applies to a period: the one valid at its end."""
         return self.version(name, period.end)
 
+    def guest_of(self, name: str) -> DisclosureItem | None:
+        """Return the public table that the folder ``name`` also holds, if the county has that item."""
+        guests = self.versions.get(self.versions[name][-1].also_holds, ())
+        return next((one for one in guests[-1:] if not (one.is_private or one.is_document)), None)
+
     def latest(self) -> tuple[DisclosureItem, ...]:
         """Return the newest version of each item, in order of name."""
         return tuple(self.versions[name][-1] for name in sorted(self.versions))
@@ -198,6 +203,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
         other_formats=disclosure.choices("other_formats", FORMATS),
+        also_holds=disclosure.text("also_holds", ""),
         called=disclosure.texts("called"),
         suggested=_suggested(disclosure.section("suggested"), schema),
         natures=_natures(disclosure.section("natures"), schema),

@@ -90,8 +90,16 @@ def corrections_of(
     return without_followers(
         correction
         for file in published
-        for correction in reversed(list(_file_corrections(file, read, erased, purges)))
+        for correction in reversed(list(_file_corrections(with_shape(file, read), read, erased, purges)))
     )
+
+
+def with_shape(file: PublishedFile, read: Read) -> PublishedFile:
+    """Return ``file`` under the item whose shape its newest version has."""
+    if file.subject.guest is None:
+        return file
+    stored = (read(version.blob) for version in reversed(file.versions) if version.blob)
+    return replace(file, subject=file.subject.holding(file.content or next(stored, None)))
 
 
 def _file_corrections(

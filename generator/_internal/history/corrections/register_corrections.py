@@ -56,11 +56,12 @@ class RegisterLine:
 def corrected_lines(package: Package, config: CountyConfig) -> Iterator[RegisterLine]:
     """Yield the lines of a village's register that declare a correction."""
     paths = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
+    contents = {resource.path: resource.committed for resource in package.resources}
     folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
     for line in package.publications:
         if line.kind == RegisterKind.CORRECTED:
             path = paths.get((line.item, line.stem), f"{folder}/{line.item}/{line.stem}.csv")
-            yield RegisterLine(path, parse_record_path(path, config), line)
+            yield RegisterLine(path, parse_record_path(path, config).holding(contents.get(path)), line)
 
 
 def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -> CorrectionHistory:

@@ -143,7 +143,7 @@ class ShownAmounts:
     def _as_published(self, item: DisclosureItem, version: PublicVersion, line: int) -> tuple[Table, Amounts]:
         """Return a record's table in the publication ``line``, and what followed for its cells."""
         record = self._name(version)
-        key = record.rpartition("/")[0], line
+        key = f"{record.rpartition('/')[0]}:{item.name}", line
         if key not in self._completed:
             owner = record.removesuffix(record_of(record))
             sources = {rule.item for rule in item.rules(CrossTotal)}
@@ -166,7 +166,7 @@ class ShownAmounts:
         """Yield the tables of ``items`` that went into a publication, those that it held back too."""
         readers: dict[int, TableReader] = {}
         for record, content in self._files(items, line):
-            subject = shown_subject(f"{self._package.village.folder}/{record}", self._config)
+            subject = shown_subject(f"{self._package.village.folder}/{record}", self._config).holding(content)
             if subject.item is not None and format_of(record) == "csv":
                 if id(subject.item) not in readers:
                     readers[id(subject.item)] = TableReader(subject.item.schema)

@@ -411,8 +411,8 @@ class _VillageCorrections:
         # A township's office keeps the records of a deleted village under that village's name.
         folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
         subject = shown_subject(f"{folder}/{record}", self._config)
-        paths = (resource.path for resource in self._package.resources if record_name(resource) == record)
-        return next(paths, subject.path), subject
+        own = next((one for one in self._package.resources if record_name(one) == record), None)
+        return (own.path, subject.holding(own.committed)) if own else (subject.path, subject)
 
     def _add(
         self,

@@ -20,6 +20,7 @@ from generator._internal.history.corrections.record_corrections import (
     Read,
     commit_correction,
     tables_of_version,
+    with_shape,
 )
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.logged_lines import logged_lines, served_versions
@@ -40,6 +41,7 @@ def committed_changes(
     public, erased = served_versions(timeline.logged), erased_versions(read_erasures(config.root))
     authors = {line.number: line.by for line in logged_lines(timeline.logged)}
     with BlobReader(config.settings.content) as reader:
+        files = [with_shape(file, reader.read) for file in files]
         committed = [change for file in files for change in _changes(file, reader.read)]
         changes = without_masked(without_followers(reversed(committed)))
         if lines := list(corrected_lines(village.package, config)):

@@ -85,6 +85,8 @@ def asked_row_log(
     timeline, package = history[1], PackageReader(config, reads_tables=False).read_package(village)
     paths = sorted({*timeline.by_path, *(r.path for r in package.resources if not r.item.is_private)})
     records = [subject for path in paths if (subject := parse_record_path(path, config)).item is not None]
+    contents = {resource.path: resource.committed for resource in package.resources}
+    records = [one.holding(contents.get(one.path)) for one in records]
     asked, row = longest_named(words, ((name, one) for one in records for name in table_names(one)))
     if words and not asked:
         asked, row = longest_named(words, _document_names(package, records))

@@ -23,6 +23,7 @@ from generator._internal.model.shown_records import WAITS, ShownState, ShownVill
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
+from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS)
@@ -124,7 +125,9 @@ class SiteChange:
             lost = self._pages_of(self.served, slug) - self.built_pages(slug)
             if not lost:
                 continue
-            records = tuple(path for path in self._logged_by_folder.get(folder, ()) if _page_of(path) in lost)
+            records = tuple(
+                path for path in self._logged_by_folder.get(folder, ()) if self._address(path) in lost
+            )
             if manifest_name not in self.built.parts:
                 yield KeptVillage(slug, folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
@@ -195,7 +198,14 @@ class SiteChange:
         slug = self.slugs.get(self.folder_of(path))
         if slug is None:
             return False
-        return path.rpartition("/")[2] in _VILLAGE_FILES or _page_of(path) in self.built_pages(slug)
+        return path.rpartition("/")[2] in _VILLAGE_FILES or self._address(path) in self.built_pages(slug)
+
+    def _address(self, path: str) -> str:
+        """Return where a record's page is, also if the file lies in another item's folder."""
+        subject, file = parse_record_path(path, self.config), self.config.root / path
+        if subject.guest is None or not file.is_file():
+            return _page_of(path)
+        return f"{subject.holding(file.read_bytes()).name}/{subject.stem}"
 
     def _served_folder(self, slug: str, today: str) -> str:
         """Return the folder whose records the pages at ``slug`` show; the village may have moved since."""

@@ -1,0 +1,48 @@
+"""Tells whether a table in one item's folder has the shape of the item that the folder ``also_holds``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
+from generator._internal.model.item import DisclosureItem
+from generator._internal.system.lazy_regex import lazy_regex
+
+_HEAD_CHARACTERS = 20_000
+# What makes a row one payment or one person, and so no sum.
+_SINGLE_ROLES = ("date", "voucher", "person")
+_DAY = lazy_regex(r"\d{1,4}[-/.年]\d\d?[-/.月]\d{1,4}日?|\d\d?[-/月]\d\d?[日号]?")
+
+
+def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> bool:
+    """Return whether a CSV file in the folder of ``host`` is a table of ``guest``."""
+    first = content[: content.find(b"\n")].split(b",")
+    if any(field.role in _SINGLE_ROLES and field.name.encode() in first for field in host.schema.fields):
+        return False
+    # A file under the host's own heading does not wait for the readers of headings to load.
+    from generator._internal.formats.csv_layout import SEPARATORS, early_rows
+
+    try:
+        head = detect_and_decode(content)[1][:_HEAD_CHARACTERS]
+    except TextProblem:
+        return False
+    tables = ([cells for _index, cells in early_rows(head, one)] for one in SEPARATORS if one in head)
+    return any(has_guest_shape(rows, host, guest) for rows in tables)
+
+
+def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: DisclosureItem) -> bool:
+    """Return whether a table's first filled cells have headings of ``guest``, and no days or persons."""
+    from generator._internal.formats.cells.header_names import Vocabulary
+
+    of_host, of_guest = Vocabulary(host.schema), Vocabulary(guest.schema)
+    for index, cells in enumerate(rows):
+        named = [of_host.field_called(cell) for cell in cells if not cell.endswith((":", "："))]
+        if sum(map(bool, named)) > 1 and any(field and field.role in _SINGLE_ROLES for field in named):
+            return False
+        if len({field.name for field in map(of_guest.field_called, cells) if field}) > 1:
+            # The heading may have a second row, and a column of days a heading that nobody knows.
+            named += (of_host.field_called(cell) for row in rows[index + 1 : index + 2] for cell in row)
+            days = (_DAY.fullmatch(cell) for row in rows[index:] if len(row) > 2 for cell in row[:2])
+            is_single = any(field and field.role in _SINGLE_ROLES for field in named)
+            return not is_single and not (host.is_ledger and any(days))
+    return False
