@@ -82,7 +82,7 @@ def two_versions(county: Path) -> Path:
 def test_a_period_is_judged_by_the_version_of_its_own_time(county: Path):
     changed(county, "content/dong/xi/finance/2026-01.csv", ("250.00,", "250.00,两包"))
     assert verdict_on(two_versions(county)).lines == [
-        "content/dong/xi/finance/2026-01.csv:1:备注:header-unknown",
+        "content/dong/xi/finance/2026-01.csv:1:备注:key-unknown",
     ]
     changed(county, "content/dong/xi/finance/2026-01.csv", ("备注", "附注"))
 

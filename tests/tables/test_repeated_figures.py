@@ -78,7 +78,7 @@ def test_a_second_rent_that_equals_the_first_is_not_asked_about():
 
 
 def test_a_doubtful_row_a_bad_cell_and_an_unknown_column_are_told_in_one_round():
-    text = with_column("天气", "晴", "晴", "雨", "雨", last="2026-10-31,村里的款,70,90")
+    text = with_column("状态", "已收", "已收", "未付", "已付", last="2026-10-31,村里的款,70,90")
 
     record = committed(text.replace("2026-10-12", "2026-10-32"))
 
@@ -105,9 +105,9 @@ def test_a_receipt_of_about_last_month_s_balance_is_income():
 def test_a_column_too_many_does_not_hide_a_wrong_balance():
     text = with_column("余额", SEPTEMBER + 8000, SEPTEMBER + 8500, CLOSING, 99, last="2026-10-21,付电费,,40")
 
-    record = committed("".join(f"{line},{'甲' if n else '经手人'}\n" for n, line in enumerate(text.split())))
+    record = committed("".join(f"{line},{'甲' if n else '收款人'}\n" for n, line in enumerate(text.split())))
 
-    assert sorted(errors_of(record)) == [(1, "header-unknown"), (5, "running-balance")]
+    assert sorted(errors_of(record)) == [(1, "header-personal"), (5, "running-balance")]
 
 
 def test_naming_a_doubtful_row_as_the_question_says_shows_a_forgotten_payment():

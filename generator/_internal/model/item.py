@@ -58,6 +58,8 @@ class Field:
     is_optional: bool = False
     is_derived: bool = False
     default: str = ""
+    # Other words for the allowed values, each with the value that it stands for.
+    spellings: tuple[tuple[str, str], ...] = ()
 
     @property
     def is_required(self) -> bool:
@@ -98,8 +100,6 @@ class ShortForm:
     ask: tuple[str, ...] = ()
     # Further keys of a field or list. Unlike a field's own aliases, they are not looked for in prose.
     keys: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    # Other words for the allowed values, by field and word.
-    spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
     # What an empty cell means, as long as the document has no other value in a column of that name.
     defaults: Mapping[str, str] = field(default_factory=dict)
     # The fields of a list's only row may stand in the head.
@@ -125,6 +125,8 @@ class TableSchema:
     short: ShortForm = field(default_factory=ShortForm, repr=False, hash=False)
     rows: RowRules = field(default_factory=RowRules)
     is_optional: bool = False
+    # Further columns or keys that a file may have without a reminder. They are never read.
+    unshown: tuple[str, ...] = ()
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:

@@ -20,7 +20,7 @@ from generator._internal.tables.schema_roles import is_ledger, is_needed, ledger
 from generator._internal.tables.sums.claim import wrong_counts
 from generator._internal.tables.table_reading import TableReading
 
-_HEADING_CODES = ("header-duplicate", "header-unit")
+_HEADING_CODES = ("header-duplicate", "header-unit", "key-unknown")
 _WRONG_TOTALS = ("sheet-total", "sheet-total-balance")
 _UNPLACED = ("sheet-row-unplaced", "sheet-table-above", "sheet-total-unread")
 
@@ -30,7 +30,9 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
     found = []
     for reading in readings:
         schema, place = reading.schema, Place(reading.reporter.file, reading.table.heading.row + 1)
-        own = [one.finding for one in reading.plan.findings if one.finding.code.startswith("header-")]
+        own = [
+            one.finding for one in reading.plan.findings if one.finding.code.startswith(("header-", "key-"))
+        ]
         missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
         if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
             missing = {reading.plan.numbered.name: None, **missing}
@@ -96,6 +98,8 @@ def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]
         return Finding.of("row-unread", place)
     if finding.code in ("sheet-figure-unplaced", "line-unread"):
         return Finding.of("line-unread", place)
+    if finding.code == "extra-unshown":
+        return finding
     if not finding.is_error or (asked.is_unread and finding.code not in OF_A_COLUMN):
         return None
     if place.line is None:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from generator._internal.formats.cells.amounts import is_nothing, is_plain_decimal
 from generator._internal.formats.cells.article_numbers import article_number
 from generator._internal.formats.cells.date_parser import read_stored_day
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.formats.cells.units import COUNTERS
-from generator._internal.model.item import Field, ShortForm
+from generator._internal.model.item import Field
 
 
-def canonical_value(text: str, field: Field, form: ShortForm) -> str:
+def canonical_value(text: str, field: Field) -> str:
     """Return ``text`` as records spell it; unchanged unless it has exactly one reading."""
     if field.type == "date":
         try:
@@ -19,11 +19,7 @@ def canonical_value(text: str, field: Field, form: ShortForm) -> str:
             return text
     if field.is_numeric:
         return text if is_plain_decimal(text) else _number(text, field) or text
-    allowed = field.constraints.get("enum")
-    if not allowed or text in allowed:
-        return text
-    word = normalise_label(text)
-    return word if word in allowed else form.spellings.get((field.name, word), text)
+    return (listed_word(text, field) or text) if "enum" in field.constraints else text
 
 
 def _number(text: str, field: Field) -> str:

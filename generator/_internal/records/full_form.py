@@ -78,7 +78,7 @@ def _row(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema
         if name not in fields or not isinstance(value, str):
             row.cells[name] = value
         elif value:
-            row.cells[name] = canonical_value(value, fields[name], schema.short)
+            row.cells[name] = canonical_value(value, fields[name])
     return row
 
 

@@ -18,36 +18,15 @@ from generator._internal.formats.cells.amounts import is_nothing, read_amount
 from generator._internal.formats.cells.date_parser import read_stored_day
 from generator._internal.formats.cells.header_names import PARTY_COLUMNS
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.stored_files import PARTIES_SUFFIX
-from generator._internal.system.lazy_regex import lazy_regex
 
 HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
 # The names that later sheets replaced; a file has these columns only if there are any.
 _FORMER = ("原对方", "原经办人", "原审批人")
-# A heading names one of ``Parties`` by its place, or the other party of only one side.
-PAYEE, PAYER = 3, 4
-PLACES = (0, 1, 2, 0, 0)
-_SIGNED = "(?:姓名|名称|全称|签字|签名|签章|审签)?"
-_WHO = "(?:人|单位|方|户名)(?:[或/、及]?(?:单位|个人|人))?"
-_BOTH_SIDES = lazy_regex(
-    f"(?=.*[收领])(?=.*[付交缴])[收领付交缴](?:款(?:人|单位|方)?)?或?[收领付交缴]款{_WHO}{_SIGNED}"
-)
-# The headings of each party; of several in one sheet, the earlier pattern counts first.
-_HEADINGS = tuple(
-    (party, lazy_regex(f"(?:{words}){_SIGNED}"))
-    for party, words in (
-        (PAYEE, f"收款{_WHO}|收款(?=签)|(?:支付|付款)对象"),
-        (PAYEE, f"(?:领款|领取|借款){_WHO}|领款(?=签)"),
-        (0, "对方(?:单位|户名|账户名)?(?:[或/、及]?个人)?|往来单位|供应商|供货(?:商|方|单位)|交易对[手方]"),
-        (PAYER, "(?:付款|交款|缴款)(?:人|单位|方)"),
-        (1, "(?:经办|经手|承办)(?:人员?|者)?"),
-        (1, "报[销账帐]人"),
-        (2, "(?:审批|批准|核准|签批)(?:人员?|者|领导)?|(?:领导|负责人|主任|书记)审批"),
-    )
-)
 
 
 class Parties(NamedTuple):
@@ -90,15 +69,6 @@ class PartyLine:
 def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
     """Return the file of parties of a ledger; ``village`` is a folder below the private content folder."""
     return private / village / item / f"{stem}{PARTIES_SUFFIX}"
-
-
-def party_headed(heading: str) -> tuple[int, int] | None:
-    """Return the rank of a heading, and its party, an index of PLACES; None if it names no party."""
-    is_two_sided = _BOTH_SIDES.fullmatch("".join(filter(str.isalnum, heading)))
-    words = HEADER[4] if is_two_sided else without_brackets(heading)[0]
-    return next(
-        ((rank, party) for rank, (party, head) in enumerate(_HEADINGS) if head.fullmatch(words)), None
-    )
 
 
 def party_name(text: str) -> str:

@@ -17,7 +17,7 @@ from generator._internal.formats.cells.cell_parser import (
 from generator._internal.formats.cells.damaged_text import CELL_LIMIT, holds_numbers
 from generator._internal.formats.cells.date_parser import UNORDERED_DAY, read_day, read_month
 from generator._internal.formats.cells.grid import text_cell
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -63,9 +63,8 @@ def _number(text: str, field: Field, options: ParseOptions, factor: Decimal | No
 
 
 def _word(text: str, field: Field) -> str:
-    if allowed := field.constraints.get("enum"):
-        label = normalise_label(text)
-        return text if text in allowed else next((w for w in allowed if normalise_label(w) == label), text)
+    if "enum" in field.constraints:
+        return listed_word(text, field) or text
     pattern = field.constraints.get("pattern")
     if text in ("是", "否") or (pattern and re.fullmatch(pattern, text)):
         return text

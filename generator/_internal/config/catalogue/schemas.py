@@ -22,7 +22,11 @@ from generator._internal.config.catalogue.guides import load_guides
 from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
 from generator._internal.config.catalogue.row_rules import as_register, with_row_rules
-from generator._internal.config.catalogue.short_forms import load_short_form, require_short_names
+from generator._internal.config.catalogue.short_forms import (
+    load_short_form,
+    require_short_names,
+    with_short_spellings,
+)
 from generator._internal.config.config_reader import Section, read_config_text, section_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -285,12 +289,14 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
         if key not in names:
             section.fail(_("没有「{key}」这一列").format(key=key), "primaryKey")
     require_optional(section, fields, primary_key)
-    short = load_short_form(section.section("short"))
+    form, unshown = section.section("short"), section.texts("unshown")
+    fields = with_short_spellings(fields, form)
+    short = load_short_form(form)
     is_optional = bool(title) and section.flag("optional")
     if title:
         title = section.text("title", title)
         section.close()
-    return TableSchema(fields, primary_key, title, short, is_optional=is_optional)
+    return TableSchema(fields, primary_key, title, short, is_optional=is_optional, unshown=unshown)
 
 
 def _field(section: Section, privacy: Mapping[str, str]) -> Field:
@@ -312,11 +318,17 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         is_optional=section.flag("optional"),
         is_derived=section.flag("derived"),
         default=section.text("default", ""),
+        spellings=_spellings(section.section("spellings"), constraints.get("enum", ())),
     )
     if field.step is not None and field.step <= 0:
         section.fail(_("应当大于零"), "step")
     section.close()
     return field
+
+
+def _spellings(section: Section, allowed: Collection[str]) -> tuple[tuple[str, str], ...]:
+    # A county may take a word off the list and leave its spellings.
+    return tuple((text, word) for word in section.names() if word in allowed for text in section.texts(word))
 
 
 def _constraints(section: Section, kind: str) -> dict[str, Any]:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable
+from dataclasses import replace
 
 from generator._internal.config.config_reader import Section
 from generator._internal.messages import _
-from generator._internal.model.item import DisclosureItem, ShortForm
+from generator._internal.model.item import DisclosureItem, Field, ShortForm
 
 
 def load_short_form(section: Section) -> ShortForm:
@@ -14,11 +15,9 @@ def load_short_form(section: Section) -> ShortForm:
     if not section.names():
         return ShortForm()
     keys, defaults, from_head = map(section.section, ("keys", "defaults", "from_head"))
-    spellings = section.section("spellings").entries()
     form = ShortForm(
         ask=section.texts("ask"),
         keys={name: keys.texts(name) for name in keys.names()},
-        spellings={(name, word): words.text(word) for name, words in spellings for word in words.names()},
         defaults={name: defaults.text(name) for name in defaults.names()},
         in_head=section.flag("in_head"),
         from_head={name: from_head.text(name) for name in from_head.names()},
@@ -27,6 +26,19 @@ def load_short_form(section: Section) -> ShortForm:
     )
     section.close()
     return form
+
+
+def with_short_spellings(fields: tuple[Field, ...], section: Section) -> tuple[Field, ...]:
+    """Return ``fields`` with the spellings that earlier schemas state under ``short``."""
+    if "spellings" not in section:
+        return fields
+    by_name = {field.name: field for field in fields}
+    for name, words in section.section("spellings").entries():
+        if name not in by_name:
+            section.fail(_("没有「{key}」这一列").format(key=name), "spellings")
+        pairs = ((word, words.text(word)) for word in words.names())
+        by_name[name] = replace(by_name[name], spellings=(*by_name[name].spellings, *pairs))
+    return tuple(by_name.values())
 
 
 def require_short_names(item: DisclosureItem, section: Section) -> None:
@@ -40,8 +52,7 @@ def require_short_names(item: DisclosureItem, section: Section) -> None:
 
     for part, schema in {"": item.schema, **item.parts}.items():
         form, own = schema.short, [field.name for field in schema.fields]
-        respelt = (name for name, _word in form.spellings)
-        require((*form.ask, *form.defaults, *form.from_head, *respelt), own, part)
+        require((*form.ask, *form.defaults, *form.from_head), own, part)
         require(form.keys, own if part else [*own, *item.parts], part)
         require(form.from_head.values(), [field.name for field in item.schema.fields], part)
         require([form.implied_by], item.parts, part)

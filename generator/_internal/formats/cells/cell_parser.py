@@ -32,7 +32,7 @@ from generator._internal.formats.cells.date_parser import (
 )
 from generator._internal.formats.cells.grid import Cell, Kind
 from generator._internal.formats.cells.header_names import digits_asked
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.normalise_label import listed_word, normalise_label
 from generator._internal.formats.cells.units import money_factor, split_measure, unit_called
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -310,9 +310,8 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     for spelling in (text, words, options.spellings.get((column.name, words), "")):
         if spelling in allowed or (spelling and spelling == column.default):
             return str(spelling)
-    alike = [word for word in allowed if normalise_label(word) == words]
-    if len(alike) == 1:
-        return str(alike[0])
+    if listed := listed_word(text, column):
+        return listed
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
         categories = {word for part, word in options.suggested.items() if part in words}

@@ -7,8 +7,10 @@ import unicodedata
 from functools import lru_cache
 
 from generator._internal.formats.cells.damaged_text import without_unseen
+from generator._internal.model.item import Field
 
 _SPACES = re.compile(r"\s+")
+_JOINER = re.compile("(?<=[a-z])[_.-]+")
 _BRACKET = re.compile(r"\(([^()]*)\)")
 _ROUND = str.maketrans("[]【】〔〕〈〉<>", "()()()()()")
 # What forms put before or behind a heading: a star where something must be filled in, a colon.
@@ -19,6 +21,12 @@ _MARKS = "*★☆※●▲△#:、。.·_-"
 def normalise_label(text: str) -> str:
     """Return ``text`` in half width, without spaces and invisible characters."""
     return _SPACES.sub("", unicodedata.normalize("NFKC", without_unseen(text)))
+
+
+@lru_cache(maxsize=8192)
+def folded(text: str) -> str:
+    """Return a heading, key or word as it is looked up: Voucher No, voucher_no and VOUCHER-NO are one."""
+    return _JOINER.sub("", normalise_label(text).lower())
 
 
 @lru_cache(maxsize=8192)
@@ -34,3 +42,14 @@ def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
     """Return a normalised heading without its notes in brackets, and those notes."""
     text = plain_heading(text)
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))
+
+
+def listed_word(text: str, field: Field) -> str:
+    """Return the word of a field's list that ``text`` is, or is another spelling of; else ""."""
+    allowed = field.constraints.get("enum", ())
+    if text in allowed:
+        return text
+    label = normalise_label(text)
+    own = (word for word in allowed if normalise_label(word) == label)
+    respelt = (word for spelling, word in field.spellings if folded(spelling) == folded(text))
+    return next(own, "") or next(respelt, "")

@@ -25,6 +25,7 @@ MEASURES = (
 # Other ways to write a unit.
 _UNIT_ALIASES = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
 _MONEY = lazy_regex(r"(?:人民币)?([十百千万亿]{0,2}元)")
+FOREIGN_MONEY = lazy_regex("美元|港[币元]|欧元|日元|英镑|[$€£]|(?i:USD|HKD|EUR|JPY|GBP)")
 _UNIT = (
     "(?<![0-9零一二两三四五六七八九十百千万亿几数余多])"
     "([十百千万亿]{0,2}元|万(?![\u4e00-\u9fff]))(?![/每]|以[上下内])"

@@ -205,16 +205,25 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
     ),
     "header-unknown": Wording(
-        N_("表头第 {position} 列「{column}」不是本表的列"),
-        N_("请删去，或改成本表的列名：{columns}；要照原表收，请把文件移出仓库，用 cunwu import 导入"),
+        N_("不认识的「{column}」里像是{holds}，略去它，公开的数可能不对"),
+        N_(
+            "请把它的意思写进本表的列，再删去它：{columns}；和数无关的，请县里把它写进 schemas/ 里这一项的 unshown"
+        ),
         at_desk=N_("请把原来的表在这里重新交一次"),
-        example="finance/2026-02.csv 第 1 行「经手人」 | column=经手人 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注 | position=12",
+        example="finance/2026-02.csv 第 1 行「手续费」 | column=手续费 | holds=金额 | columns=序号、日期、凭证号、摘要、主体、账户、类别、收入、支出、结余、备注",
+    ),
+    "extra-unshown": Wording(
+        N_("「{names}」不上网站，其余照常公开"),
+        N_("请县里改 schemas/ 里的这一项：要公开，添进 fields；不想再提醒，写进 unshown"),
+        "warning",
+        at_desk=N_("要公开它，或不想再提醒，请告诉县管理员"),
+        example="finance/2026-02.csv 第 1 行「部门」 | names=部门",
     ),
     "header-personal": Wording(
-        N_("第 {position} 列是个人信息，不能放在这里"),
+        N_("「{column}」是个人信息，不能放在这里"),
         N_("请把这一整列从表里删掉再提交；已经提交过的，历史里还有，请告诉县里用 cunwu privacy purge 清除"),
         at_desk=N_("请把这一整列从表里删掉，再放一次；以前交过的，请告诉县里"),
-        example="finance/2026-02.csv 第 1 行「身份证号」 | position=12",
+        example="finance/2026-02.csv 第 1 行「身份证号」 | column=身份证号",
     ),
     "rows-missing": Wording(
         N_("只有表头，没有数据"),

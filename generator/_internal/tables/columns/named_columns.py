@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Mapping
 
-from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.formats.cells.amounts import is_money
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator._internal.messages import _
+from generator._internal.model.finding import Place
 from generator._internal.model.item import Field
-from generator._internal.tables.cell_findings import HIDDEN
+from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.column_contents import take_turns
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
+from generator._internal.tables.columns.extra_columns import Extra, extra_findings
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
-_MOST_NAMED = 5
 _DIRECTIONS = frozenset(("借", "贷", "平"))
 
 
@@ -39,35 +40,28 @@ class NamedColumns:
 
     def finish(self, draft: BlockDraft, villages: int | None) -> int | None:
         """Report the columns that have content and no field."""
-        unknown, row = [], draft.table.heading.row
-        for label in draft.labels:
-            if label not in draft.unplaced and label.column != villages:
-                continue
-            texts, hides = set(draft.cells.texts(label).values()), draft.reporter.hides_all
-            if not texts or (texts <= _DIRECTIONS and draft.in_role("balance")):
-                continue
-            # In a list of persons a heading may be a name.
-            name = HIDDEN if hides else draft.heading(label)
-            if personal_heading(label.text, of_persons=hides):
-                draft.report("header-personal", row, under=None if hides else name, position=label.column + 1)
-            else:
-                unknown.append((str(label.column + 1), name))
-        if unknown:
-            positions, names = zip(*unknown[:_MOST_NAMED], strict=True)
-            fields = draft.vocabulary.schema.columns_of({column.field.name for column in draft.columns})
-            draft.report(
-                "header-unknown",
-                row,
-                under=None if draft.reporter.hides_all else names[0],
-                position="、".join(positions),
-                column="、".join(dict.fromkeys(names)),
-                columns="、".join(field.name for field in fields),
-            )
+        labels = [one for one in draft.labels if one in draft.unplaced or one.column == villages]
+        extras = [_extra(draft, label) for label in labels if not _gives_direction(draft, label)]
+        present = {column.field.name for column in draft.columns} | draft.supplied
+        found = extra_findings(extras, draft.vocabulary.schema, present, of_persons=draft.reporter.hides_all)
+        draft.plan.findings += map(CellFinding, found)
         return None
 
     def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
         """Give no field a value that the file does not state."""
         return {}
+
+
+def _gives_direction(draft: BlockDraft, label: HeadingLabel) -> bool:
+    return set(draft.cells.texts(label).values()) <= _DIRECTIONS and draft.in_role("balance") is not None
+
+
+def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
+    # In a list of persons a heading may be a name.
+    name = None if draft.reporter.hides_all else draft.heading(label)
+    shown = name or _("第 {position} 列").format(position=label.column + 1)
+    place = Place(draft.reporter.file, draft.table.heading.row + 1, name)
+    return Extra(label.text, shown, place, list(draft.cells.texts(label).values()))
 
 
 def _choose_among(draft: BlockDraft, field: Field) -> None:

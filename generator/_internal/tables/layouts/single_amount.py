@@ -58,6 +58,11 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     return found[0] if len(found) == 1 and set(side_labels) <= set(found) else None
 
 
+def mark_of(text: str) -> str:
+    """Return the side that a cell names, DEBIT or CREDIT; "" for any other text."""
+    return next((mark for mark, pattern in _MARKS.items() if pattern.fullmatch(text)), "")
+
+
 def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dict[int, str]] | None:
     """Return the column that says 收 or 支, 借 or 贷 of most entries, and what it says in each row."""
     rows = draft.cells.figures(amount)
@@ -65,7 +70,7 @@ def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dic
     for label in (*named, *draft.unplaced):
         marks = {}
         for row, text in draft.cells.texts(label).items():
-            mark = next((mark for mark, pattern in _MARKS.items() if pattern.fullmatch(text)), "")
+            mark = mark_of(text)
             if label in named and not mark:
                 mark = side_in(text)
             if mark:

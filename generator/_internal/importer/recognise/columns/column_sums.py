@@ -9,16 +9,16 @@ from math import prod
 
 from generator._internal.checks.arithmetic.row_arithmetic import Sums
 from generator._internal.checks.arithmetic.totals import Product
-from generator._internal.importer.recognise.columns.heading_hints import (
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import ColumnCells, Figures
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import (
     ADDED,
     DUE,
     PAID,
     TOTAL,
     counts_things,
 )
-from generator._internal.system.lazy_regex import lazy_regex
-from generator._internal.tables.columns.column_contents import ColumnCells, Figures
-from generator._internal.tables.columns.column_plan import BlockDraft
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
 _ZERO = Decimal(0)

@@ -15,7 +15,7 @@ from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.header_names import Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
-from generator._internal.formats.cells.units import MEASURES, measure_in, money_factor
+from generator._internal.formats.cells.units import FOREIGN_MONEY, MEASURES, measure_in, money_factor
 from generator._internal.importer.recognise.columns.column_sums import (
     are_equal,
     are_twins,
@@ -23,7 +23,15 @@ from generator._internal.importer.recognise.columns.column_sums import (
     is_product,
     sums_to,
 )
-from generator._internal.importer.recognise.columns.heading_hints import (
+from generator._internal.importer.recognise.layouts.voucher_lists import account_named
+from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled
+from generator._internal.importer.recognise.meanings.remark_meanings import report_remarks
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import Figures
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import (
     ADDED,
     DEDUCTED,
     OF_OTHERS,
@@ -36,14 +44,6 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     is_money_column,
     names_money,
 )
-from generator._internal.importer.recognise.layouts.voucher_lists import account_named
-from generator._internal.importer.recognise.meanings.payment_states import report_states, says_settled
-from generator._internal.importer.recognise.meanings.remark_meanings import report_remarks
-from generator._internal.messages import _
-from generator._internal.model.item import Field
-from generator._internal.system.lazy_regex import lazy_regex
-from generator._internal.tables.columns.column_contents import Figures
-from generator._internal.tables.columns.column_plan import BlockDraft
 from generator._internal.tables.heading.header_rows import HeadingLabel
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.layouts.bank_exports import is_bank_export
@@ -57,7 +57,6 @@ _ADJUSTMENT = lazy_regex("^(?!.*(?:累计|已)).*(?:扣[回除减款]|[抵代应
 _MONTHS_PAID = lazy_regex("月数|几个月|个月")
 _OF_OWNER = lazy_regex("(?:产权|权属|所有)(?!.*[证号])|归属")
 _MAX_PAYMENT_RUN_DAYS = 45
-_CURRENCY = lazy_regex("美元|港[币元]|欧元|日元|英镑|USD|HKD|EUR|JPY|GBP")
 _MONEY = ("income", "expense", "amount", "balance")
 _VOUCHER = lazy_regex(r"[^\W\d_]{0,3}[-第]?[0-9]{1,6}号?")
 
@@ -331,7 +330,7 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
     money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
     others = (
-        unit for unit in sorted(units) if _CURRENCY.fullmatch(unit) or (is_of_money and "元" not in unit)
+        unit for unit in sorted(units) if FOREIGN_MONEY.fullmatch(unit) or (is_of_money and "元" not in unit)
     )
     if money and (foreign := next(others, "")):
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")

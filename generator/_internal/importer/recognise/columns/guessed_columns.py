@@ -12,10 +12,10 @@ from generator._internal.importer.recognise.columns.column_sums import (
     product_of,
     sums_of,
 )
-from generator._internal.importer.recognise.columns.heading_hints import DEDUCTED, is_money_column
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import DEDUCTED, is_money_column
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # What may appear beside a field's name without making it another figure.

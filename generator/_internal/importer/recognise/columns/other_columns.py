@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from generator._internal.formats.cells.numerals import read_sum
-from generator._internal.importer.recognise.columns.heading_hints import OF_OTHERS
 from generator._internal.messages import _
 from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import OF_OTHERS
 
 # A column of the county or the township names offices, which keep no such table.
 _VILLAGE_KINDS = ("village", "community")

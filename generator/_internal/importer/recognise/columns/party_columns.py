@@ -7,16 +7,10 @@ from dataclasses import replace
 
 from generator._internal.formats.cells.grid import Grid, column_name
 from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
 from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.messages import _
-from generator._internal.records.party_file import (
-    PAYEE,
-    PAYER,
-    PLACES,
-    joined_names,
-    party_headed,
-    party_name,
-)
+from generator._internal.records.party_file import joined_names, party_name
 from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.layouts.ditto_marks import DITTO_MARKS

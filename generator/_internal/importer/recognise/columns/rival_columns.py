@@ -18,7 +18,12 @@ from generator._internal.importer.recognise.columns.column_sums import (
     product_of,
     sums_to,
 )
-from generator._internal.importer.recognise.columns.heading_hints import (
+from generator._internal.messages import _
+from generator._internal.model.item import Field
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.columns.column_contents import take_turns
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import (
     ADDED,
     DEDUCTED,
     DUE,
@@ -30,11 +35,6 @@ from generator._internal.importer.recognise.columns.heading_hints import (
     counts_things,
     is_money_column,
 )
-from generator._internal.messages import _
-from generator._internal.model.item import Field
-from generator._internal.system.lazy_regex import lazy_regex
-from generator._internal.tables.columns.column_contents import take_turns
-from generator._internal.tables.columns.column_plan import BlockDraft
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # A bank's own summary says how the money went, and the remark beside it what for.

@@ -9,11 +9,11 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid, Kind
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.importer.recognise.columns.heading_hints import OTHER_TIME
 from generator._internal.importer.recognise.identity.recognise_item import TITLE_ROWS
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.columns.heading_hints import OTHER_TIME
 from generator._internal.tables.heading.header_rows import Heading, HeadingLabel, heading_at
 
 _SUBSIDY = lazy_regex("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")

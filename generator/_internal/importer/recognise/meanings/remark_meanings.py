@@ -12,10 +12,11 @@ from decimal import Decimal
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.importer.recognise.item_reading import ItemReading
-from generator._internal.importer.recognise.meanings.payment_states import DISPOSED, is_done
+from generator._internal.importer.recognise.meanings.payment_states import is_done
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, answer_address
 from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.state_words import DISPOSED
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
 REMARKS = ("备注", "说明")

@@ -31,6 +31,7 @@ _MONEY = lazy_regex(
 )
 _NOT_MONEY = lazy_regex(
     "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分|档|级$|率"
+    r"|(?i:(?:no|number|id|ref|reference|code|qty|quantity|year|month|date|#)\.?$)"
 )
 _AMOUNT_LIMIT = 10**7
 
@@ -47,7 +48,11 @@ def names_money(label: HeadingLabel) -> bool:
 
 def is_money_column(label: HeadingLabel, cells: ColumnCells, amounts: Figures) -> bool:
     """Return whether a column holds money, by its heading or else by figures of the size of ``amounts``."""
-    figures = cells.figures(label)
+    return holds_money(label, cells.figures(label), amounts)
+
+
+def holds_money(label: HeadingLabel, figures: Figures, amounts: Figures) -> bool:
+    """Return whether ``figures`` are money; without ``amounts``, any that may be are."""
     if not any(figures.values()) or counts_things(label):
         return False
     if _MONEY.search(label.text) or DEDUCTED.search(label.text) or PAID.search(label.text):

@@ -1,0 +1,118 @@
+"""Judges the columns of a table, or the keys of a document, that are no field of its schema.
+
+None of them is ever read into a record. The only question is whether the rest is true and safe without it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from generator._internal.config.catalogue.forbidden_columns import personal_heading
+from generator._internal.formats.cells.amounts import is_nothing
+from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
+from generator._internal.formats.cells.grid import text_cell
+from generator._internal.formats.cells.header_names import is_unshown_heading
+from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
+from generator._internal.formats.cells.party_headings import names_private_party, party_headed
+from generator._internal.formats.cells.units import FOREIGN_MONEY, measure_in, money_factor
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.tables.columns.column_contents import figure_in
+from generator._internal.tables.columns.heading_hints import holds_money
+from generator._internal.tables.columns.state_words import questions_payment
+from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.layouts.single_amount import mark_of
+from generator._internal.tables.schema_roles import is_free_text
+
+_MOST_NAMED = 5
+# Shorter English words differ in one letter all the time: date and rate, note and vote.
+_FEWEST_LETTERS = 5
+
+
+class Extra(NamedTuple):
+    """A heading or key as it is written, as a finding may quote it, where it is, and the texts under it."""
+
+    name: str
+    shown: str
+    place: Place
+    texts: Sequence[str]
+
+
+def extra_findings(
+    extras: Iterable[Extra], schema: TableSchema, present: Container[str], *, of_persons: bool = False
+) -> Iterator[Finding]:
+    """Yield an error for each extra that cannot be left off, and one reminder for the others together.
+
+    ``present`` are the names of the fields that the file has. One without texts draws no finding.
+    """
+    hushed, left_off = set(map(folded, schema.unshown)), []
+    absent = [field for field in schema.filled_in if field.name not in present]
+    for extra in extras:
+        name, word = normalise_label(extra.name), folded(without_brackets(extra.name)[0])
+        texts = [normalise_label(text) for text in extra.texts if text.strip() and not is_nothing(text)]
+        if not texts:
+            continue
+        if personal_heading(name, of_persons=of_persons) or (not of_persons and names_private_party(name)):
+            yield Finding.of("header-personal", extra.place, column=extra.shown)
+        elif word in hushed or folded(name) in hushed:
+            continue
+        elif meant := next((field for field in absent if _is_slip_for(word, texts, field)), None):
+            yield Finding.of("key-unknown", extra.place, key=extra.shown, known=meant.name)
+        elif holds := _bearing(name, texts, schema):
+            columns = "、".join(field.name for field in schema.columns_of(present))
+            yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
+        elif not _is_for_filing(name):
+            left_off.append(extra)
+    if left_off:
+        names = list(dict.fromkeys(extra.shown for extra in left_off))
+        listed = "、".join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
+        yield Finding.of("extra-unshown", left_off[0].place, names=listed)
+
+
+def _is_for_filing(name: str) -> bool:
+    return is_unshown_heading(name) or party_headed(name) is not None
+
+
+def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
+    """Return whether ``word`` is one keystroke from a name of ``field``, and its texts would fit there."""
+    english = (folded(alias) for alias in field.aliases if alias.isascii() and len(alias) >= _FEWEST_LETTERS)
+    if _is_for_filing(word) or not any(_is_one_off(word, name) for name in (field.name, *english)):
+        return False
+    if is_free_text(field):
+        # Any text fits, and half of a word of two characters is no likeness: 关系 is not 关联.
+        return len(word) > 2 or not (field.is_optional or field.default)
+    if field.type == "string" and "enum" not in field.constraints:
+        return field.is_required and not field.constraints.get("unique")
+    return any(isinstance(read_cell(text_cell(text), field, ParseOptions()), str) for text in set(texts))
+
+
+def _is_one_off(word: str, name: str) -> bool:
+    """Return whether one character is wrong, missing or too many, or two have changed places."""
+    same = next((at for at, (a, b) in enumerate(zip(word, name, strict=False)) if a != b), None)
+    if min(len(word), len(name)) < 2 or same is None:
+        return word.isascii() and abs(len(word) - len(name)) == 1 and same is None
+    rest, other = word[same:], name[same:]
+    return other in (rest[1:], rest[1::-1] + rest[2:]) or other[1:] in (rest, rest[1:])
+
+
+def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
+    """Return what a column holds that may change the meaning of the table's money, or ""."""
+    if not any(money_factor(field.unit) for field in schema.fields):
+        return ""
+    words = set(texts)
+    figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
+    if not _is_for_filing(name) and holds_money(HeadingLabel(0, "", name), figures, {}):
+        return _("金额")
+    if questions_payment(name, words):
+        return _("状态")
+    if schema.name_of("income") and 2 * sum(bool(mark_of(text)) for text in texts) > len(texts):
+        return _("收支方向")
+    # A ledger counts nothing but money, so 台 beside an amount changes no figure.
+    counted = {field.unit for field in schema.fields if field.is_numeric and field.unit != "元"}
+    for word in words:
+        is_other_measure = counted and word not in counted and measure_in(f"1{word}")
+        if is_other_measure or money_factor(word) not in (None, 1) or FOREIGN_MONEY.fullmatch(word):
+            return _("单位")
+    return ""
