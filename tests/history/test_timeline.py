@@ -53,7 +53,7 @@ def test_files_outside_the_content_are_no_records(records: Records):
 @pytest.mark.parametrize(
     "after",
     [
-        "content/dong/xi/finance/2026-1.csv",
+        "content/dong/xi/finance/january.csv",
         "content/dong/xi/ledger/2026-01.csv",
         "content/dong/nan/finance/2026-01.csv",
     ],

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from generator._internal.builder.build_paths import BuildPaths
@@ -12,6 +15,8 @@ from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT
 from generator._internal.publish.releases.kept_villages import SiteChange
 from generator._internal.records.find_files import list_files
+from generator._internal.records.source_file import SourceFile
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.cache_database import DamagedCacheError, open_database
 
 
@@ -40,8 +45,18 @@ def _outdated(paths: BuildPaths, change: SiteChange) -> list[str] | None:
             site = built_site(cache, village.slug)
             if root_hash is not None and (site.root != root_hash or not site.records):
                 return None
-            files = (file for file in list_files(village, change.config).all_files if not file.is_private)
-            digests = [(file.display_path, change.records.get(file.display_path, "")) for file in files]
-            if root_hash is None or site.records != records_digest(digests):
+            files = [file for file in list_files(village, change.config).all_files if not file.is_private]
+            if root_hash is None or site.records != records_digest(_digests(files, change.records)):
                 outdated.append(village.folder)
     return outdated
+
+
+def _digests(files: Sequence[SourceFile], records: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield path and SHA-256 of each file; of two for one period, ``records`` know only one."""
+    counts = Counter(canonical_path(file.display_path) for file in files)
+    for file in files:
+        logged = canonical_path(file.display_path)
+        if counts[logged] > 1 and isinstance(content := file.read(), bytes):
+            yield file.display_path, hashlib.sha256(content).hexdigest()
+        else:
+            yield file.display_path, records.get(logged, "")

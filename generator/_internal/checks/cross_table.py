@@ -30,6 +30,7 @@ from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
+from generator._internal.records.stored_files import canonical_path
 
 _ONE_DAY = timedelta(days=1)
 _YEAR = 366
@@ -228,7 +229,11 @@ class Exclusive(Rule):
             lines = {other_keys[index]: table.line_of(index, name) for index in indexes}
             for index in rows.indexes:
                 if keys[index] in lines and None not in keys[index]:
-                    message_args = {"scheme": other.scheme, "file": other.path, "line": lines[keys[index]]}
+                    message_args = {
+                        "scheme": other.scheme,
+                        "file": canonical_path(other.path),
+                        "line": lines[keys[index]],
+                    }
                     yield Finding.of("exclusive", rows.place(index, name), **message_args)
 
 

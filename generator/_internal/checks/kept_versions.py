@@ -18,6 +18,7 @@ from generator._internal.records.dropped_texts import drops_a_text
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.shown_files import ShownFiles
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.records.unnamed_books import with_books
 
 
@@ -51,7 +52,7 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
             if not old.is_held_back and _errors(one) <= _errors(old):
                 # The change brings no error of its own: the shown version disagrees in the same way.
                 files[path] = replace(files[path], was_shown=True)
-            elif shown.is_online(path):
+            elif shown.online(path):
                 files[path] = _chosen(files[path], one, earlier.get(path), old)
         judged = check(files)
     return replace(package, resources=tuple(judged.values()))
@@ -83,7 +84,7 @@ def _shown_version(
     """Return the version that was shown last; None where git lacks it, as it does after an erasure."""
     folder = config.settings.content
     below = resource.path.removeprefix(f"{config.display_path(folder)}/")
-    content = committed_version(folder, below, shown.last(resource))
+    content = committed_version(folder, below, shown.last(resource), canonical_path)
     return None if content is None else replace(reader.read_version(resource, content), was_shown=True)
 
 

@@ -33,6 +33,7 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import read_stem
 from generator._internal.records.record_path import RecordPath, parse_record_path
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.relative_paths import is_below
 
 _SUMMED_BY = ("entity", "category")
@@ -51,7 +52,8 @@ def compare_periods(
     other tables are matched by their subject. ``below`` restricts the folders or files.
     """
     files, looked_at = [], 0
-    for path in sorted(snapshot.content_ids):
+    paths = {canonical_path(path): path for path in sorted(snapshot.content_ids, reverse=True)}
+    for path in sorted(paths.values()):
         subject = parse_record_path(path, config)
         if subject.item is None or subject.item.is_document:
             continue
@@ -59,9 +61,8 @@ def compare_periods(
         if period.text != periods[0] or (below and not is_below(path, below)):
             continue
         file_stem = f"{periods[1]}--{slug}" if slug else periods[1]
-        folder, _slash, name = path.rpartition("/")
-        later = f"{folder}/{name.replace(subject.stem, file_stem, 1)}"
-        if later not in snapshot.content_ids:
+        later = paths.get(canonical_path(path).replace(f"/{subject.stem}.", f"/{file_stem}."))
+        if later is None:
             continue
         looked_at += 1
         old, new = snapshot.read(path), snapshot.read(later)

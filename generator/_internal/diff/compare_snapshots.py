@@ -23,6 +23,7 @@ from generator._internal.diff.text_table import ZERO
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.records.record_path import RecordPath, parse_record_path
+from generator._internal.records.stored_files import record_key
 from generator._internal.system.relative_paths import is_below
 
 _LARGEST = 5
@@ -137,13 +138,14 @@ def compare_states(
 
     ``names`` maps folders to village names, and ``renamed`` new paths to old ones.
     """
-    moved = dict(renamed or {})
+    moved = {**_respelt(before, after), **(renamed or {})}
     old_paths = set(moved.values())
     paths = sorted({*after.content_ids, *(path for path in before.content_ids if path not in old_paths)})
+    asked = set(map(record_key, below))
     files, alike, looked_at = [], 0, 0
     for path in paths:
         former = moved.get(path, path)
-        if below and not (is_below(path, below) or is_below(former, below)):
+        if below and not (is_below(path, below) or is_below(former, below) or record_key(path) in asked):
             continue
         looked_at += 1
         if before.content_ids.get(former) == after.content_ids.get(path) and former == path:
@@ -166,6 +168,13 @@ def compare_states(
     )
 
 
+def _respelt(before: Snapshot, after: Snapshot) -> dict[str, str]:
+    """Return the old path of each record whose file has another spelling or format now, by its new path."""
+    gone = {record_key(path): path for path in before.content_ids if path not in after.content_ids}
+    new = (path for path in after.content_ids if path not in before.content_ids)
+    return {path: gone.pop(record_key(path)) for path in new if record_key(path) in gone}
+
+
 def _compared(
     old: bytes | None,
     new: bytes | None,
@@ -184,8 +193,8 @@ def _compared(
         if new is None
         else FileChangeKind.CHANGED
     )
-    changes = lost or compare_versions(old, new, subject)
-    is_moved = former != subject.path and kind == FileChangeKind.CHANGED
+    changes = lost or compare_versions(old, new, subject, former)
+    is_moved = record_key(former) != record_key(subject.path) and kind == FileChangeKind.CHANGED
     if not changes and kind == FileChangeKind.CHANGED and not is_moved:
         return None
     title = f"{names.get(subject.village, '')} {subject.title}".strip()

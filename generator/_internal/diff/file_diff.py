@@ -93,13 +93,15 @@ class FileChanges:
 MISSING = FileChanges(refusal=CompareProblem(N_("这份克隆里没有这一版的内容，或者文件太大")), unread="after")
 
 
-def compare_versions(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:
+def compare_versions(
+    before: bytes | None, after: bytes | None, subject: RecordPath, former: str = ""
+) -> FileChanges:
     """Return the changes of a file; None means that it does not exist in that version.
 
     Its encoding, line ends, quoting and the order of its rows and columns make no difference. Of a list of
-    persons only its length and its sums are compared.
+    persons only its length and its sums are compared. ``former`` is the path that it had before.
     """
-    old = tables_by_part(before, subject)
+    old = tables_by_part(before, subject.saved_as(former))
     return compare_read(old, tables_by_part(after, subject, old), subject)
 
 

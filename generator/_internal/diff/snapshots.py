@@ -14,8 +14,7 @@ from generator._internal.git.git_log import list_commits
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import LogEntry, days_of, state_after
-
-_SUFFIXES = (".csv", ".yaml", ".yml")
+from generator._internal.records.stored_files import canonical_path, format_of, record_key
 
 
 @frozen
@@ -39,7 +38,7 @@ def state_at_commit(
     blob_ids: dict[str, str] = {}
     for entry in output.split("\0"):
         head, _tab, path = entry.partition("\t")
-        if path.lower().endswith(_SUFFIXES) and not head.startswith("120000"):
+        if _is_compared(path) and not head.startswith("120000"):
             blob_ids[f"{display_path}/{path}"] = head.split()[2]
     return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
 
@@ -51,7 +50,7 @@ def state_of_folder(content: Path, display_path: str, title: str) -> Snapshot:
         folders[:] = sorted(name for name in folders if not name.startswith("."))
         for name in sorted(names):
             path = Path(folder, name)
-            if name.lower().endswith(_SUFFIXES) and not name.startswith(".") and not path.is_symlink():
+            if _is_compared(name) and not name.startswith(".") and not path.is_symlink():
                 files[f"{display_path}/{path.relative_to(content).as_posix()}"] = path
 
     def read(path: str) -> bytes | None:
@@ -128,17 +127,21 @@ def as_published(
         for change in commit.changes:
             if change.blob and change.path.startswith(prefix):
                 path = f"{display_path}/{change.path.removeprefix(prefix)}"
-                blobs.setdefault(path, {})[change.blob] = None
+                blobs.setdefault(canonical_path(path), {})[change.blob] = None
     blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():
         versions = list(blobs.get(path, ()))
         if path in snapshot.content_ids and len(versions) < 2:
             blob_ids[path] = snapshot.content_ids[path]
-        elif path.lower().endswith(_SUFFIXES):
+        elif _is_compared(path):
             blob_ids[path] = next(
                 (blob for blob in versions if _has_digest(reader.read(blob), digest)), digest
             )
     return replace(snapshot, content_ids=blob_ids, read=lambda path: reader.read(blob_ids[path]))
+
+
+def _is_compared(path: str) -> bool:
+    return format_of(path) in ("csv", "yaml") or record_key(path) != path
 
 
 def _has_digest(content: bytes | None, digest: str) -> bool:

@@ -29,6 +29,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.site.portal.dictionary_pages import KIND_TITLES
 from generator._internal.site.village_data import VillageData
 
@@ -108,7 +109,7 @@ def _period(village_data: VillageData, resource: Resource) -> Row:
         *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
         _("待更正") if is_held else _("已公开"),
         None if is_held else len(resource.table),
-        *(resource.path, resource.sha256, village_data.resource_url(resource)),
+        *(canonical_path(resource.path), resource.sha256, village_data.resource_url(resource)),
     )
 
 
@@ -164,7 +165,16 @@ def _correction_rows(
                 CORRECTIONS,
                 (
                     *(*village_cells, subject.name, *_split(subject.stem), number, *details),
-                    *(correction.commit, correction.path, part, line, kind, column, before, after),
+                    *(
+                        correction.commit,
+                        canonical_path(correction.path),
+                        part,
+                        line,
+                        kind,
+                        column,
+                        before,
+                        after,
+                    ),
                     int(not correction.is_waiting),
                 ),
             )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
@@ -12,15 +12,15 @@ from generator._internal.git.run_git import git_output
 
 
 def contents_by_path(
-    folder: Path, display_path: str, only: Container[str] | None = None
+    folder: Path, display_path: str, only: Container[str] | None = None, name_of: Callable[[str], str] = str
 ) -> dict[str, frozenset[str]]:
     """Return by path the hashes of all versions that the history of HEAD holds; {} where there is none.
 
     ``display_path`` is the display path of ``folder``; ``only`` restricts the paths that are read. Blobs that
-    the clone lacks, or that exceed 32 MB, are left out.
+    the clone lacks, or that exceed 32 MB, are left out. A version also counts for ``name_of`` its path.
     """
     digests: dict[str, set[str]] = {}
-    for path, digest in _versions(folder, display_path, only):
+    for path, digest in _versions(folder, display_path, only, name_of):
         digests.setdefault(path, set()).add(digest)
     return {path: frozenset(versions) for path, versions in digests.items()}
 
@@ -32,13 +32,15 @@ class CommittedVersions:
     side by side with the others that begin alike.
     """
 
-    def __init__(self, root: Path, content: Path, logged: Iterable[str]) -> None:
+    def __init__(
+        self, root: Path, content: Path, logged: Iterable[str], name_of: Callable[[str], str] = str
+    ) -> None:
         display_path = content.relative_to(root).as_posix()
         moved = {f"/{path}" for path in logged if not path.startswith(f"{display_path}/")}
         self._buckets: dict[int, bytearray] = {}
-        for path, digest in _versions(content, display_path, None):
+        for path, digest in _versions(content, display_path, None, name_of):
             self._add(path, digest)
-        for path, digest in _versions(root, "", moved) if moved else ():
+        for path, digest in _versions(root, "", moved, name_of) if moved else ():
             self._add(path[1:], digest)
 
     def __bool__(self) -> bool:
@@ -59,7 +61,9 @@ def _key(path: str, digest: str) -> tuple[int, bytes]:
     return hashed[-1], hashed[:16]
 
 
-def _versions(folder: Path, display_path: str, only: Container[str] | None) -> Iterator[tuple[str, str]]:
+def _versions(
+    folder: Path, display_path: str, only: Container[str] | None, name_of: Callable[[str], str]
+) -> Iterator[tuple[str, str]]:
     """Yield path and SHA-256 of each version that ``contents_by_path`` returns, some of them repeatedly."""
     if not has_commits(folder):
         return
@@ -69,5 +73,6 @@ def _versions(folder: Path, display_path: str, only: Container[str] | None) -> I
             if not isinstance(change, FileChange) or not change.blob or not change.path.startswith(prefix):
                 continue
             path = f"{display_path}/{change.path.removeprefix(prefix)}"
-            if (only is None or path in only) and (content := reader.read(change.blob)) is not None:
-                yield path, hashlib.sha256(content).hexdigest()
+            for name in dict.fromkeys((path, name_of(path))):
+                if (only is None or name in only) and (content := reader.read(change.blob)) is not None:
+                    yield name, hashlib.sha256(content).hexdigest()

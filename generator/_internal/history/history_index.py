@@ -25,10 +25,12 @@ from generator._internal.history.timeline import (
     FileVersion,
     Timeline,
     add_version,
+    join_spellings,
     main_line,
     move_village,
     passed_by,
 )
+from generator._internal.records.stored_files import record_key
 
 # A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
@@ -212,6 +214,10 @@ class HistoryIndex:
                 if change.blob:
                     intermediate.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
         on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
+        spellings: dict[str, set[str]] = {}
+        for path in {*chains, *(change.path for _number, _index, change in on_line)}:
+            spellings.setdefault(record_key(path), set()).add(path)
+        twins = {path: paths for paths in spellings.values() if len(paths) > 1 for path in paths}
         for index, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[index], self._since[index]
             changes = [change for _number, _index, change in same]
@@ -224,6 +230,8 @@ class HistoryIndex:
                 )
                 add_version(chains, change, version)
             for change in changes:
+                if change.path in twins:
+                    join_spellings(chains, twins[change.path], commit)
                 if change.former.endswith(_VILLAGE_FILE) and change.path.endswith(_VILLAGE_FILE):
                     old, new = (path.removesuffix(_VILLAGE_FILE) for path in (change.former, change.path))
                     move_village(chains, old, new, commit)

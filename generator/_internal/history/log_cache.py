@@ -19,6 +19,7 @@ from generator._internal.history.public_versions import (
 )
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, days_of, read_log
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.cache_database import CacheDatabase
 from generator._internal.system.packed_text import digest_of, pack_text, unpack_text
 
@@ -129,7 +130,7 @@ def _vanished(village_paths: Iterable[str], config: CountyConfig) -> list[str]:
 
 def _record_hashes(folder: Path) -> dict[str, str]:
     return {
-        path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
+        canonical_path(path.relative_to(folder).as_posix()): hashlib.sha256(path.read_bytes()).hexdigest()
         for path in (*folder.glob("*/*"), folder / VILLAGE_FILE)
         if path.is_file()
     }

@@ -15,11 +15,16 @@ from datetime import date
 
 from generator._internal.history.timeline import FileVersion
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import ERASURES, SET_UP, START, LogEntry, LogKind, days_of
 from generator._internal.records.find_files import TOWNSHIP
+from generator._internal.records.stored_files import canonical_path, record_key
 
 # A record's file is called by its period; a village's own files and its register are no records.
-_RECORD = re.compile(r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9][^/\n]*\.(?i:csv|ya?ml))")
+_RECORD = re.compile(
+    r"(?P<folder>.+)/(?P<record>[^/\n]+/[0-9]{4}(?:[QH][0-9]|(?:-[0-9]{2})*)(?:--[a-z0-9-]+)?"
+    rf"(?:\.sealed)?\.(?i:yml|{'|'.join(FORMATS)}))"
+)
 HEAD_PREFIX, ABSENT = "# ", "-"
 # In a village's part of the log, what begins the line of a record's aspects, that of a file's authors,
 # and that of the SHA-256 of the register or of the village's own file.
@@ -132,8 +137,13 @@ class PublicVersion:
 
 
 def record_of(path: str) -> str:
-    """Return the item and the file of a record, which stay what they are when its village moves."""
-    return "/".join(path.split("/")[-2:])
+    """Return the item and the canonical file name of a record, which stay when its village moves."""
+    return "/".join(canonical_path(path).split("/")[-2:])
+
+
+def is_same_record(path: str, other: str) -> bool:
+    """Return whether two paths have the same item, period and slug."""
+    return record_key(record_of(path)) == record_key(record_of(other))
 
 
 def is_record(path: str) -> bool:
@@ -301,7 +311,7 @@ def with_renamed(
             pairs += [(record, new_name)] if new_name else []
     for former, new_name in pairs:
         if former in public and former not in present and _item_of(former) == _item_of(new_name):
-            public[new_name] = _in_order((*public.pop(former), *public.get(new_name, ())))
+            public[new_name] = in_order((*public.pop(former), *public.get(new_name, ())))
     return public
 
 
@@ -309,7 +319,7 @@ def _item_of(record: str) -> str:
     return record.partition("/")[0]
 
 
-def _in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
+def in_order(versions: Iterable[PublicVersion]) -> tuple[PublicVersion, ...]:
     """Merge the versions of a renamed file by log line; within one line the addition beats the removal."""
     by_line: dict[int, PublicVersion] = {}
     for version in sorted(versions, key=lambda version: (version.line, bool(version.digest))):

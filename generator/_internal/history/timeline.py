@@ -13,6 +13,7 @@ from generator._internal.git.git_log import Commit, FileChange
 from generator._internal.git.queries import LastCommits, known_folder_of
 from generator._internal.git.trailers import NO_TRAILERS, Trailers
 from generator._internal.model.frozen import frozen
+from generator._internal.records.stored_files import record_key
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
@@ -80,8 +81,12 @@ class Timeline:
     logged: str = ""
 
     def of(self, path: str) -> tuple[FileVersion, ...]:
-        """Return the versions of the file at ``path``, oldest first; none where it was never committed."""
-        return self.by_path.get(path, ())
+        """Return the versions of the record at ``path``, oldest first; none where it was never committed."""
+        if path in self.by_path:
+            return self.by_path[path]
+        folder, key = path.rpartition("/")[0], record_key(path)
+        beside = (other for other in self.by_path if other.startswith(folder))
+        return next((self.by_path[other] for other in beside if record_key(other) == key), ())
 
     @property
     def digest(self) -> str:
@@ -171,6 +176,24 @@ def add_version(chains: dict[str, list[FileVersion]], change: FileChange, versio
             *former,
             replace(version, path=change.former, blob="", passed=(), brought=()),
         ]
+
+
+def join_spellings(chains: dict[str, list[FileVersion]], paths: Iterable[str], commit: Commit) -> None:
+    """Give the ``paths`` of one record one history, after a ``commit`` that touched some of them.
+
+    A new name continues the others, however little git finds them alike; the record goes with its last file.
+    """
+    own = {path: chains[path] for path in sorted(paths) if path in chains}
+    earlier = ([version for version in chain if version.commit != commit] for chain in own.values())
+    longest = max(earlier, key=len, default=[])
+    present = [chain for chain in own.values() if chain[-1].blob]
+    gone = [chains.pop(path) for path, chain in own.items() if present and not chain[-1].blob]
+    for chain in present:
+        if chain[0].commit == commit:
+            chain[:0] = longest
+        # Either of two files may have been the published one.
+        blobs = (one.blob for other in gone for one in other if one.blob and one not in chain)
+        chain[-1] = replace(chain[-1], passed=(*chain[-1].passed, *blobs))
 
 
 def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:

@@ -37,7 +37,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.rows.row_records import Record
 

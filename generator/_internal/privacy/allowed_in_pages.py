@@ -8,13 +8,14 @@ from fnmatch import fnmatchcase
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import FORMATS
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import Allowlist
 from generator._internal.privacy.leaks import Leak
 
 # The files of the portal that quote records.
 _PORTAL_FILES_WITH_RECORDS = ("downloads/", "search/", "feed.xml", "corrections/")
-_RECORD_SUFFIXES = (".csv", ".yaml", "*")
+_RECORD_SUFFIXES = (*(f".{suffix}" for suffix in FORMATS), "*")
 
 
 @frozen

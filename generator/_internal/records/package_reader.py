@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
@@ -27,10 +28,10 @@ from generator._internal.records.find_files import VillageFiles, list_files, pla
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
 from generator._internal.records.period_files import told_apart
-from generator._internal.records.publications_file import read_register
+from generator._internal.records.publications_file import PERIOD_FORMS, read_register
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import SourceFile
-from generator._internal.records.stored_files import PARTIES_SUFFIX, format_of
+from generator._internal.records.stored_files import PARTIES_SUFFIX, format_of, record_key
 from generator._internal.records.table_reader import TableReader
 from generator._internal.records.unnamed_books import with_books
 from generator._internal.system.verbose import log_step
@@ -58,12 +59,11 @@ class PackageReader:
         findings = list(listing.findings)
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
-        # Of two files for one period, the one with the right ending is read.
-        for listed in sorted(listing.files, key=self._has_wrong_suffix):
+        for listed in self._records(village, listing.files, findings):
             file = placed(listed, self._config)
             # The log knows a record by its folder, and the site by its item.
-            other = seen.setdefault((listed.item, file.stem or file.name), file.display_path)
-            other = seen.setdefault((file.item, file.stem or file.name), other)
+            other = seen.setdefault((listed.item, file.stem), file.display_path)
+            other = seen.setdefault((file.item, file.stem), other)
             if other != file.display_path:
                 findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
                 continue
@@ -107,7 +107,8 @@ class PackageReader:
     def read_lists(self, village: Village) -> list[Resource]:
         """Return only the lists of persons that the private folder still holds, with their commitments."""
         listing = list_files(village, self._config)
-        found = [self._read_resource(village, file) for file in listing.files if file.is_private]
+        files = self._records(village, (file for file in listing.files if file.is_private), [])
+        found = [self._read_resource(village, file) for file in files]
         lists = [resource for resource in found if isinstance(resource, Resource)]
         return self._as_shown(
             self._with_commitments(village, lists, listing.commitments, []) if lists else [], listing.files
@@ -187,8 +188,30 @@ class PackageReader:
         digest = hashlib.sha256(content).hexdigest()
         return replace(found, sha256=digest, committed=content, commitment=commitment, is_forgotten=True)
 
-    def _has_wrong_suffix(self, file: SourceFile) -> bool:
-        return file.suffix != suffix_of(self._config.catalogue.versions[file.item][-1])
+    def _records(
+        self, village: Village, files: Iterable[SourceFile], findings: list[Finding]
+    ) -> Iterator[SourceFile]:
+        """Yield the one file of each record; any other gets one finding."""
+        records: dict[str, list[SourceFile]] = {}
+        for file in files:
+            suffix, versions = format_of(file.name), self._config.catalogue.versions[file.item]
+            if file.stem and any(suffix in item.formats for item in versions):
+                records.setdefault(record_key(file.display_path), []).append(file)
+            else:
+                from generator._internal.records.misnamed_files import misnamed_finding
+
+                findings.append(misnamed_finding(file, village, self._config))
+        for twins in records.values():
+            if len(twins) > 1:
+                from generator._internal.records.standing_files import standing_file
+
+                standing = standing_file(Path(file.path) for file in twins)
+                twins.sort(key=lambda file: file.name != standing.name)
+                findings += (
+                    Finding.of("period-duplicate", Place(file.display_path), other=twins[0].display_path)
+                    for file in twins[1:]
+                )
+            yield twins[0]
 
     def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:
         """Return an empty resource for a file, or the finding that its path fits no item or period."""
@@ -196,7 +219,7 @@ class PackageReader:
         try:
             period, slug = read_stem(file.stem)
         except ValueError:
-            return Finding.of("period-unknown", place, name=mask_digits(file.name))
+            return Finding.of("period-unknown", place, name=mask_digits(file.name), advice=_(PERIOD_FORMS))
         item = self._config.catalogue.governing(file.item, period)
         if item is None:
             title = self._config.catalogue.versions[file.item][-1].title
@@ -264,8 +287,8 @@ def _party_file(file: SourceFile) -> PartyFile:
 
 
 def suffix_of(item: DisclosureItem) -> str:
-    """Return the suffix of the item's files."""
-    return "yaml" if item.is_document else "csv"
+    """Return the suffix that the program gives the item's files."""
+    return item.formats[0]
 
 
 def _path_findings(
@@ -274,7 +297,8 @@ def _path_findings(
     place = Place(file.display_path)
     suffix = suffix_of(item)
     if format_of(ending) not in item.formats:
-        yield Finding.of("file-type", place, item=item.title, suffix=suffix)
+        advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=suffix)
+        yield Finding.of("file-type", place, item=item.title, suffix=suffix, advice=advice)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)
     if item.period_kind is not None and not item.takes(period.kind):

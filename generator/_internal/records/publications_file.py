@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
@@ -18,6 +19,9 @@ from generator._internal.records.table_reader import TableReader
 PERIOD, KIND, NOTE = "期间", "类型", "说明"
 # The columns that identify a line.
 IDENTITY = ("项目", PERIOD, "次", KIND)
+PERIOD_FORMS = N_(
+    "请写成 2026-03、2026Q1、2026H1、2026 或 2026-03-15；后面可加 --名称，名称只用小写字母、数字和短横"
+)
 
 
 def read_register(
@@ -72,7 +76,7 @@ def _wrong_period(file_stem: str, item: DisclosureItem, place: Place, reader: Ta
     try:
         period, _slug = read_stem(file_stem)
     except ValueError:
-        return Finding.of("period-unknown", place, name=reader.shown(file_stem))
+        return Finding.of("period-unknown", place, name=reader.shown(file_stem), advice=_(PERIOD_FORMS))
     if item.period_kind is not None and not item.takes(period.kind):
         example = Period.holding(period.start, item.period_kind).text
         return Finding.of("period-kind", place, item=item.title, name=file_stem, example=example)

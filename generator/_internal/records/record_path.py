@@ -12,7 +12,7 @@ from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period, read_stem
 from generator._internal.records.find_files import COUNTY
 from generator._internal.records.guest_tables import is_guest
-from generator._internal.records.stored_files import record_stem
+from generator._internal.records.stored_files import format_of, record_stem
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
@@ -62,6 +62,18 @@ class RecordPath:
         if self.item is None:
             return _("公开登记簿") if self.path.endswith(_REGISTER) else self.path
         return record_title(self.item, self.stem)
+
+    def saved_as(self, path: str) -> RecordPath:
+        """Return the subject by which to read a version that lay at ``path``, perhaps in another format."""
+        suffix = format_of(path)
+        if (
+            self.item is None
+            or self.item.is_private
+            or suffix not in self.item.formats
+            or suffix == format_of(self.path)
+        ):
+            return self
+        return replace(self, path=f"{self.path.rpartition('.')[0]}.{suffix}")
 
 
 def record_title(item: DisclosureItem, stem: str) -> str:

@@ -10,6 +10,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
 from generator._internal.model.shown_records import ShownState, read_aspects
+from generator._internal.records.stored_files import canonical_path
 
 
 class _Shown(NamedTuple):
@@ -35,16 +36,16 @@ class ShownFiles:
 
     def last(self, resource: Resource) -> str:
         """Return the SHA-256 of the version last shown; "" if none was, or these very bytes are withheld."""
-        shown = self._read()
-        if resource.path not in shown.last:
+        shown, path = self._read(), canonical_path(resource.path)
+        if path not in shown.last:
             # Its village may have moved.
-            return resource.sha256 if (_name(resource.path), resource.sha256) in shown.newest else ""
-        return "" if shown.offline.get(resource.path) == resource.sha256 else shown.last[resource.path]
+            return resource.sha256 if (_name(path), resource.sha256) in shown.newest else ""
+        return "" if shown.offline.get(path) == resource.sha256 else shown.last[path]
 
-    def is_online(self, path: str) -> bool:
-        """Return whether the last publication shows a version of the record."""
-        shown = self._read()
-        return path in shown.last and path not in shown.offline
+    def online(self, path: str) -> str:
+        """Return the SHA-256 of the record's version that the last publication shows, "" if none."""
+        shown, path = self._read(), canonical_path(path)
+        return "" if path in shown.offline else shown.last.get(path, "")
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
@@ -55,7 +56,7 @@ class ShownFiles:
 
 def _name(path: str) -> str:
     """Return village, item and file, which stay the same when a village moves to another township."""
-    return "/".join(path.split("/")[-3:])
+    return "/".join(canonical_path(path).split("/")[-3:])
 
 
 @lru_cache(maxsize=1)

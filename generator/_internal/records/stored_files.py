@@ -1,4 +1,4 @@
-"""Maps the name of a file to its record, and a record to its file.
+"""Maps the name of a file to its record.
 
 A name holds a period in any clear spelling, among any other words. Addresses, downloads, the register and the
 log know a record only by its canonical stem: 2026年10月财务收支.csv is 2026-10.
@@ -6,17 +6,19 @@ log know a record only by its canonical stem: 2026年10月财务收支.csv is 20
 
 from __future__ import annotations
 
+import os
 import re
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
+from generator._internal.model.item import FORMATS
 from generator._internal.model.period import read_stem, stem_of
 
 COMMITMENT_SUFFIX, SALT_SUFFIX = ".sealed.yaml", ".salt"
 # Who is named beside the rows of a ledger; it lies in the private content folder.
 PARTIES_SUFFIX = ".parties.csv"
-_OF_VILLAGE = ("village.yaml", "publications.csv")
+_OF_VILLAGE = ("village.yaml", "publications.csv", "township.yaml", "reconciled.csv")
 
 
 def format_of(name: str) -> str:
@@ -28,6 +30,21 @@ def format_of(name: str) -> str:
 def record_stem(path: str) -> str:
     """Return the canonical stem of the record in the file at ``path``; "" if its name states no period."""
     return _read_name(path.rpartition("/")[2])[0]
+
+
+def canonical_path(path: str) -> str:
+    """Return ``path`` as the log and the pages give it; the other words of a name may be personal."""
+    folder, slash, name = path.rpartition("/")
+    stem, suffix = _read_name(name)
+    return f"{folder}{slash}{stem}{suffix}" if stem and format_of(suffix) in FORMATS else path
+
+
+def record_key(path: str) -> str:
+    """Return what all paths of one record share, whatever their spelling and format; else ``path``."""
+    folder, slash, name = path.rpartition("/")
+    stem, suffix = _read_name(name)
+    is_record = stem and format_of(suffix) in FORMATS and suffix != COMMITMENT_SUFFIX
+    return f"{folder}{slash}{stem}" if is_record else path
 
 
 # All villages use much the same names.
@@ -61,9 +78,12 @@ def stored_files(folder: Path, suffix: str = "csv", pattern: str = "*.*") -> lis
     return sorted(found, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))
 
 
-def stored_file(folder: Path, stem: str, suffix: str = "csv") -> Path:
-    """Return the file of a record as its folder spells it, or the path that a new one gets."""
-    usual = folder / f"{stem}.{suffix}"
-    # Windows finds a file under either spelling, but git and the log know only one.
-    found = (path for path in stored_files(folder, suffix) if record_stem(path.name) == stem)
-    return min(found, key=lambda path: path.name != usual.name, default=usual)
+def spellings_of(root: Path, path: str) -> list[str]:
+    """Return the files below ``root`` whose canonical path is ``path``."""
+    folder, slash, name = path.rpartition("/")
+    try:
+        # Names stay text here: a first publication asks for every record.
+        names = [own for own in os.listdir(root / folder) if canonical_path(own) == name]  # noqa: PTH208
+    except OSError:
+        return []
+    return sorted(f"{folder}{slash}{own}" for own in names if (root / folder / own).is_file())

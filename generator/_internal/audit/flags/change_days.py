@@ -15,6 +15,7 @@ from generator._internal.git.run_git import git_output
 from generator._internal.model.flag import Flag
 from generator._internal.model.publication_log import CHINA
 from generator._internal.records.find_files import INVOICES
+from generator._internal.records.stored_files import record_stem
 
 
 class _Days(NamedTuple):
@@ -51,7 +52,7 @@ class ChangeDays:
 
 
 def _record_name(path: Path) -> str:
-    return f"{path.parent.name}/{path.name.partition('.')[0]}"
+    return f"{path.parent.name}/{record_stem(path.name) or path.name.partition('.')[0]}"
 
 
 def _days_of_files(folder: Path) -> dict[Path, _Days]:

@@ -29,7 +29,7 @@ from generator._internal.privacy.redact.expire_lists import write_commitment
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.source_file import read_bytes
-from generator._internal.records.stored_files import SALT_SUFFIX
+from generator._internal.records.stored_files import SALT_SUFFIX, record_stem
 from generator._internal.system.atomic_write import write_atomic
 
 _SALT_BYTES = 32
@@ -65,7 +65,14 @@ def display_lists(
     write_tables(report, config)
     notes = [_seal(table, run) for table in report.placed]
     lists = [table.target.path for table in report.placed]
-    _commit_private([*lists, *(path.with_suffix(SALT_SUFFIX) for path in lists), *report.confirmed], config)
+    _commit_private(
+        [
+            *lists,
+            *(path.with_name(record_stem(path.name) + SALT_SUFFIX) for path in lists),
+            *report.confirmed,
+        ],
+        config,
+    )
     return report, [*notes, *(note for path in names for note in _move_out(path, config))]
 
 

@@ -31,7 +31,7 @@ from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 
 _PROGRESS_STEP = 100
 _MAX_NAMES_LISTED = 20

@@ -28,6 +28,7 @@ from generator._internal.records.committed_grid import committed_tables
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.source_file import SourceFile
+from generator._internal.records.standing_files import stored_file
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.tables.heading.split_tables import row_texts
 
@@ -53,7 +54,7 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
         raise click.UsageError(
             _("「{item}」列有个人，请先在 county.yaml 写明 private_content").format(item=version.title)
         )
-    path = base / found_village.folder / version.name / f"{period}.{'yaml' if version.is_document else 'csv'}"
+    path = stored_file(base / found_village.folder / version.name, period, *version.formats)
     if path.exists():
         raise click.UsageError(_("{path} 已经存在").format(path=path))
     form = blank_form(version) if full else short_form(version, list_files(found_village, config).files)
@@ -72,7 +73,7 @@ def blank_form(item: DisclosureItem) -> str:
 
 
 def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
-    """Return a blank form of what only its author knows; ``files`` are the village's, oldest first."""
+    """Return a blank form of what only its author knows; ``files`` are the village's."""
     schema = item.schema
     if item.is_document:
         return "\n".join(_short_outline(item)) + "\n" if schema.short.ask else blank_form(item)
@@ -84,7 +85,7 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
         return format_csv([[field.name for field in fields]])
     least = [f.name for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
     ledgers = [file for file in files if file.item == item.name and file.suffix.lower() == "csv"]
-    latest = _heading(ledgers[-1], schema) if ledgers else []
+    latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else least])
 
 

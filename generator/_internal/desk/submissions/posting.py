@@ -40,6 +40,7 @@ from generator._internal.git.repository import CommitAuthor, GitRefusedError, bu
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.records.publications_file import kept_register
+from generator._internal.records.stored_files import record_key
 
 _POSTED_FROM, _POSTED_TO, _PLACE = POSTING_COLUMNS
 _ATTEMPT = "次"
@@ -131,7 +132,7 @@ class Postings:
             if record.submission.state is SubmissionStatus.LANDED:
                 newest = dict.fromkeys(record.message.paths, record.number) | newest
         # 本期无 is also replaced by any one of a period's several tables.
-        periods = {path.rpartition("--")[0] for path in newest}
+        periods = {record_key(path).rpartition("--")[0] for path in newest}
         replaced = {path for path in stored.submission.nil_paths if path.rpartition(".")[0] in periods}
         return replaced | {
             table.sheet.path

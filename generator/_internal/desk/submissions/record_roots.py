@@ -23,9 +23,8 @@ from generator._internal.privacy.scan.private_folders import require_private_roo
 from generator._internal.records.find_files import ANSWERS, INVOICES, LEDGER, County, walk_county
 from generator._internal.records.party_file import parties_path
 from generator._internal.records.record_path import parse_record_path
-from generator._internal.records.stored_files import format_of
+from generator._internal.records.stored_files import format_of, record_key
 
-_FORMATS = ("csv", "yaml")
 _CONFIG_FOLDERS = ("site_config", "schemas")
 
 
@@ -158,12 +157,18 @@ class RecordRoots:
             is_own_file = parsed.has_village and path == self.content_roots()[0] / parsed.village / FILE
             if is_own_file and not is_outside(path, base):
                 return TableLocation(path, base, parsed.village, CONTACTS, STEM)
-            if parsed.item is None or not parsed.has_village or format_of(path.name) not in _FORMATS:
+            if (
+                parsed.item is None
+                or not parsed.has_village
+                or format_of(path.name) not in parsed.item.formats
+            ):
                 continue
             if path.parent != base / parsed.village / parsed.name or is_outside(path, base):
                 continue
-            if parsed.item.is_private == (base != self.content_roots()[0]) and parsed.stem == path.stem:
-                return TableLocation(path, base, parsed.village, parsed.item, path.stem)
+            if parsed.item.is_private == (base != self.content_roots()[0]) and parsed.stem == record_key(
+                path.name
+            ):
+                return TableLocation(path, base, parsed.village, parsed.item, parsed.stem)
         raise GitRefusedError(_("「{path}」不是本县公开内容的位置，没有收下").format(path=display_path))
 
     def is_mapping(self, path: Path) -> bool:

@@ -20,9 +20,9 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
-from generator._internal.records.package_reader import suffix_of
 from generator._internal.records.record_path import numbered_subject, parse_record_path
-from generator._internal.records.stored_files import format_of, stored_file, stored_files
+from generator._internal.records.standing_files import stored_file, stored_records
+from generator._internal.records.stored_files import format_of
 
 _MAX_PER_DAY = 99
 
@@ -73,7 +73,7 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
     village = next(
         (village for village in snapshot.county.villages if village.folder == parsed.village), None
     )
-    if village is None or parsed.item is None or format_of(display_path) != suffix_of(parsed.item):
+    if village is None or parsed.item is None or format_of(display_path) not in parsed.item.formats:
         return None
     content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
     if display_path.rpartition("/")[0] not in [
@@ -160,11 +160,8 @@ def published_documents(
         return []
     folder = snapshot.config.settings.content / found_village.folder / item.name
     found = []
-    for path in reversed(stored_files(folder, "yaml")):
-        try:
-            period, _slug = read_stem(path.stem)
-        except ValueError:
-            continue
+    for stem, path in reversed(stored_records(folder, ("yaml",)).items()):
+        period, _slug = read_stem(stem)
         heading = fields_of(item, path.read_bytes()).get(item.schema.name_of("lead") or "", "")
-        found.append(PublishedDocument(path.stem, f"{period.title} {heading}".strip()))
+        found.append(PublishedDocument(stem, f"{period.title} {heading}".strip()))
     return found

@@ -17,7 +17,7 @@ from generator._internal.diff.file_diff import FileChanges, TableChange
 from generator._internal.diff.row_updates import are_updates, is_kept_by_row, only_adds_receipts
 from generator._internal.diff.table_diff import RowAt
 from generator._internal.diff.text_table import ZERO, CompareProblem
-from generator._internal.history.public_versions import PublicVersion, record_of
+from generator._internal.history.public_versions import PublicVersion, is_same_record
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import ShownState
@@ -205,7 +205,7 @@ class Correction:
         """Return whether the record got another period or name, also by a rollback."""
         if self.kind != CorrectionKind.PUT_BACK or self.before is None or self.after is None:
             return self.kind == CorrectionKind.MOVED
-        return record_of(self.before.path) != record_of(self.after.path)
+        return not is_same_record(self.before.path, self.after.path)
 
     @property
     def lost(self) -> PublicVersion | None:

@@ -15,13 +15,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.diff.file_diff import FileChanges
+from generator._internal.git.file_versions import committed_version
 from generator._internal.history.corrections.correction_kinds import GONE_UNREAD, Correction, CorrectionKind
 from generator._internal.history.public_versions import PublicVersion
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.publication_log import PURGES, LogKind, days_of, read_log
+from generator._internal.model.publication_log import PURGES, LogEntry, LogKind, days_of, read_log
 from generator._internal.records.record_path import RecordPath
+from generator._internal.records.stored_files import canonical_path
 
 if TYPE_CHECKING:
     from generator._internal.git.purge.purge_record import PurgeRecord
@@ -68,8 +70,19 @@ def _erasures(root: Path, _stats: tuple[tuple[int, int], ...]) -> tuple[Erasure,
             continue
         if verdict.holds or verdict.is_expired or not (record.signer or (root / ALLOWED).is_file()):
             line, day = lines.get(digest, (0, None))
-            erasures.append(Erasure(record, line, day))
+            erasures.append(Erasure(_as_logged(record, root, entries[: line or None]), line, day))
     return tuple(erasures)
+
+
+def _as_logged(record: PurgeRecord, root: Path, earlier: Sequence[LogEntry]) -> PurgeRecord:
+    """Return ``record`` with the log's names of the dropped files, unless they were unpublished twins."""
+    lost = {
+        path
+        for path in set(map(canonical_path, record.removed)) - set(record.removed)
+        for digest in filter(None, (entry.changes.get(path) for entry in earlier))
+        if committed_version(root, path, digest, canonical_path) is None
+    }
+    return replace(record, removed=(*record.removed, *sorted(lost)))
 
 
 def erased_versions(erasures: Sequence[Erasure]) -> Mapping[str, str]:

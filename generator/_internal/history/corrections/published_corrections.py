@@ -63,7 +63,13 @@ from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import RegisterKind, Resource
 from generator._internal.model.shown_records import ShownVillage
 from generator._internal.records.record_path import parse_record_path, shown_subject
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import (
+    COMMITMENT_SUFFIX,
+    canonical_path,
+    format_of,
+    record_key,
+    spellings_of,
+)
 
 # By record ("finance/2026-03.csv") the versions that publications showed.
 _VersionsByRecord = dict[str, tuple[PublicVersion, ...]]
@@ -216,7 +222,11 @@ def harmless_first_line(
     present = _current_files(
         checked_village, config, {record_name(resource) for resource in package.resources}
     )
-    records = {record_of(file.path): file.digest for file in present if file.digest and is_record(file.path)}
+    records = {
+        record_of(file.path): file.digest
+        for file in present
+        if file.digest and is_record(canonical_path(file.path))
+    }
     return expected_first_line(folder, records, shown.records)
 
 
@@ -240,15 +250,18 @@ def _current_files(
 
 
 def _former_names(
-    logged: _VersionsByRecord, present: Container[str], timeline: Timeline
+    logged: _VersionsByRecord, present: Mapping[str, _CurrentFile], timeline: Timeline
 ) -> Iterator[tuple[str, str]]:
     """Yield records that were published and are gone, each with what git says that it is called now."""
     gone = {record for record in logged if record not in present}
+    names = {record_key(record): record for record in present} if gone else {}
     for path, versions in timeline.by_path.items() if gone else ():
+        name = names.get(record_key(record_of(path)))
         for version in versions:
             former = record_of(version.path)
-            if former in gone and record_of(path) in present:
-                yield former, record_of(path)
+            # Older logs also name a second file of a period, which never had a page.
+            if former in gone and name and (name == record_of(path) or name not in logged):
+                yield former, name
 
 
 def _existing_files(
@@ -270,7 +283,9 @@ def _existing_files(
             # not shown.
             digest = current.digest if current.digest and not resource.is_held_back else published[-1].digest
             if len(versions) > 1 or len(published) > 1 or published[-1].digest != digest:
-                upcoming = PublicVersion(0, date.max, checked_village.as_of, digest, current.path)
+                upcoming = PublicVersion(
+                    0, date.max, checked_village.as_of, digest, canonical_path(current.path)
+                )
                 subject = parse_record_path(current.path, config)
                 yield PublishedFile(
                     *(resource.path, subject, versions, day, last),
@@ -298,10 +313,11 @@ def _deleted_files(
         if record in present:
             continue
         subject = shown_subject(path, config) if record in had_pages() else parse_record_path(path, config)
-        if subject.item is not None or record in had_pages():
+        # Only tables and YAML were published before the log listed the pages.
+        if (subject.item is not None and format_of(record) in ("csv", "yaml")) or record in had_pages():
             day = posted.get((subject.name, subject.stem))
             # A file that the rules no longer admit was not deleted: the log says whether its page went.
-            is_unread = record in had_pages() and (config.root / path).is_file()
+            is_unread = record in had_pages() and bool(spellings_of(config.root, path))
             upcoming = PublicVersion(
                 0, date.max, checked_village.as_of, published[-1].digest if is_unread else "", path
             )
@@ -346,7 +362,7 @@ def _replaced_versions(
     """Yield each version that was public and has been replaced, once."""
     for record, versions in logged.items():
         current = present.get(record)
-        seen = {(current.path, current.digest)} if current is not None else set()
+        seen = {(canonical_path(current.path), current.digest)} if current is not None else set()
         for version in versions:
             if version.digest and (version.path, version.digest) not in seen:
                 seen.add((version.path, version.digest))

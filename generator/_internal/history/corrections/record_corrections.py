@@ -33,10 +33,16 @@ from generator._internal.history.corrections.correction_kinds import (
 from generator._internal.history.corrections.followers import without_followers
 from generator._internal.history.corrections.shown_amounts import ShownAmounts
 from generator._internal.history.corrections.stated_reasons import with_commits
-from generator._internal.history.public_versions import PublicContents, PublicVersion, record_of
+from generator._internal.history.public_versions import (
+    PublicContents,
+    PublicVersion,
+    is_same_record,
+    record_of,
+)
 from generator._internal.history.timeline import FileVersion, in_sequence, unmerged
 from generator._internal.model.frozen import frozen
 from generator._internal.records.record_path import RecordPath
+from generator._internal.records.stored_files import canonical_path
 
 __all__ = [
     "LOST",
@@ -172,15 +178,11 @@ def _by_log(
     baseline, last, shown_index = _public_tables(first, file, contents), first, index
     for (before, after), known_index in zip(pairwise(file.public), indexes[1:], strict=True):
         next_index = index if known_index is None else known_index
-        if (before.digest, record_of(before.path)) == (after.digest, record_of(after.path)):
+        if before.digest == after.digest and is_same_record(before.path, after.path):
             index = next_index
             continue
         tables = _public_tables(after, file, contents, baseline)
-        kind = (
-            CorrectionKind.CHANGED
-            if record_of(before.path) == record_of(after.path)
-            else CorrectionKind.MOVED
-        )
+        kind = CorrectionKind.CHANGED if is_same_record(before.path, after.path) else CorrectionKind.MOVED
         if not after.digest:
             kind, changes = CorrectionKind.REMOVED, FileChanges()
         elif tables is None or baseline is None:
@@ -221,7 +223,9 @@ def _by_log(
             versions = _without_reverted(versions, before.digest, contents) or versions
             if kind == CorrectionKind.RESTORED and versions:
                 # The file may have got its content in another folder, before the commit that brought it back.
-                arrivals = (one for one in file.versions[next_index:] if one.path.endswith(after.path))
+                arrivals = (
+                    one for one in file.versions[next_index:] if canonical_path(one.path).endswith(after.path)
+                )
                 versions = list(dict.fromkeys((*versions, *islice(arrivals, 1))))
             earlier = file.versions[1 : index + 1]
             correction = with_commits(replace(bare, before=before, after=after), versions, read, earlier)
@@ -258,7 +262,7 @@ def _public_tables(
     content = contents.of(version.digest) if version.digest else None
     if content is None:
         return None if version.digest else {}
-    return tables_by_part(content, file.subject, similar)
+    return tables_by_part(content, file.subject.saved_as(version.path), similar)
 
 
 def tables_of_version(
@@ -268,7 +272,7 @@ def tables_of_version(
     if not version.blob:
         return {}
     content = read(version.blob)
-    return None if content is None else tables_by_part(content, subject, similar)
+    return None if content is None else tables_by_part(content, subject.saved_as(version.path), similar)
 
 
 def commit_correction(

@@ -22,6 +22,7 @@ from generator._internal.history.timeline import FileVersion, Timeline
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.records.publications_file import IDENTITY, KIND, NOTE, PERIOD
+from generator._internal.records.stored_files import canonical_path
 
 _Row = Mapping[str, str]
 # The rows of one version by line; None where that version is lost or unreadable.
@@ -92,7 +93,7 @@ class RegisterVersions:
         undone = {
             record_of(path): versions
             for path, versions in self._timeline.by_path.items()
-            if is_record(path) and len({version.blob for version in versions}) < len(versions)
+            if is_record(canonical_path(path)) and len({version.blob for version in versions}) < len(versions)
         }
         if not undone:
             return

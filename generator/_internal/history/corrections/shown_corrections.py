@@ -57,7 +57,7 @@ from generator._internal.model.shown_records import (
 )
 from generator._internal.model.table import ZERO
 from generator._internal.records.record_path import RecordPath, shown_subject
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
 
 def record_name(resource: Resource) -> str:
@@ -95,6 +95,7 @@ def with_shown(
     corrections = _VillageCorrections(history, checked_village.package, config, logged)
     state: dict[str, str] = {}
     for line in lines:
+        corrections.follow_formats(state, line)
         # Older program versions logged no aspects: the first line that has them is the baseline.
         if state.get(VILLAGE) and line.shown:
             corrections.compare(state, line)
@@ -163,6 +164,14 @@ class _VillageCorrections:
             if entry.before is not None and entry.after is not None:
                 positions = self._file_corrections.setdefault(entry.after.line, {})
                 positions |= {record_of(version.path): index for version in (entry.before, entry.after)}
+
+    def follow_formats(self, state: dict[str, str], line: LoggedLine) -> None:
+        """Move the ``state`` of each record that ``line`` shows with another suffix to its new name."""
+        gone = {record_key(record): record for record, aspects in line.shown.items() if not aspects}
+        for record, aspects in list(line.shown.items()) if gone else ():
+            if aspects and (former := gone.pop(record_key(record), "")) in self.seen:
+                state[record], state[former] = state[former], line.shown.pop(former)
+                self.seen.add(record)
 
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""

@@ -16,6 +16,7 @@ from generator._internal.messages import _
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.record_path import RecordPath
+from generator._internal.records.stored_files import canonical_path
 
 Words = tuple[str, ...]
 _Named = TypeVar("_Named")
@@ -64,6 +65,7 @@ def longest_named(words: Words, names: Iterable[tuple[str, _Named]]) -> tuple[li
 def table_names(subject: RecordPath) -> Iterator[str]:
     """Yield what a record is called, alone or together with the others of its item or of its period."""
     yield from (subject.title, subject.stem, subject.period.title, "/".join(subject.path.split("/")[-2:]))
+    yield "/".join(canonical_path(subject.path).split("/")[-2:])
     for item in (subject.name, subject.item.title if subject.item else subject.name):
         yield from (f"{item} {period}" for period in ("", subject.stem, subject.period.title))
         yield f"{subject.stem} {item}"

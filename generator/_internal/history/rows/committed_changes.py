@@ -24,7 +24,7 @@ from generator._internal.history.corrections.record_corrections import (
 )
 from generator._internal.history.corrections.register_corrections import corrected_lines, with_register
 from generator._internal.history.logged_lines import logged_lines, served_versions
-from generator._internal.history.public_versions import PublicContents, record_of
+from generator._internal.history.public_versions import PublicContents, in_order, is_same_record, record_of
 from generator._internal.history.timeline import Timeline, in_sequence
 from generator._internal.messages import _
 from generator._internal.records.record_path import RecordPath
@@ -50,7 +50,11 @@ def committed_changes(
         by_commit = {(change.path, change.commits): change for change in changes}
         found: dict[str, list[Correction]] = {file.path: [] for file in files}
         for file in files:
-            shown = public.get(record_of(file.path), ())
+            name = record_of(file.path)
+            formats = {record_of(one.path) for one in file.versions if is_same_record(one.path, name)}
+            shown = in_order(
+                version for record in sorted({name, *formats}) for version in public.get(record, ())
+            )
             places = (
                 PublicContents(file.versions, None, reader.read, erased).places_of(shown) if shown else []
             )
@@ -63,7 +67,7 @@ def committed_changes(
                     # A publication shows a change or a removal, and never both.
                     if after is not None and bool(after.digest) != bool(version.blob):
                         after = None
-                    author = authors.get(after.line, {}).get(record_of(file.path), "") if after else ""
+                    author = authors.get(after.line, {}).get(record_of(after.path), "") if after else ""
                     found[file.path].append(replace(change, after=after, author=author))
     return found
 

@@ -35,6 +35,7 @@ from generator._internal.privacy.detectors.named_facts import names_and_facts, w
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.record_path import RecordPath, parse_record_path
+from generator._internal.records.stored_files import canonical_path, record_key
 from generator._internal.system.cache_database import CacheDatabase
 
 
@@ -83,7 +84,8 @@ def asked_row_log(
     else:
         history = KeptHistories(*cache).of(village.folder, [one.folder for one in county.villages], config)
     timeline, package = history[1], PackageReader(config, reads_tables=False).read_package(village)
-    paths = sorted({*timeline.by_path, *(r.path for r in package.resources if not r.item.is_private)})
+    files = (*timeline.by_path, *(r.path for r in package.resources if not r.item.is_private))
+    paths = sorted({record_key(path): path for path in files}.values(), key=canonical_path)
     records = [subject for path in paths if (subject := parse_record_path(path, config)).item is not None]
     contents = {resource.path: resource.committed for resource in package.resources}
     records = [one.holding(contents.get(one.path)) for one in records]

@@ -36,7 +36,7 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 

@@ -59,7 +59,7 @@ from generator._internal.records.receipt_store import (
     stored_of,
 )
 from generator._internal.records.source_file import read_bytes
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 
 __all__ = [
     "FILE_LIMIT",

@@ -10,7 +10,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 
 WAITING = "sheet-period-skipped"
 

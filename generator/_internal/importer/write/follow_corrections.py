@@ -28,7 +28,7 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.heading.footers import Footer

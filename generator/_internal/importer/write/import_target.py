@@ -18,7 +18,7 @@ from generator._internal.importer.write.table_csv import (
 )
 from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 
 
 class ImportState(StrEnum):

@@ -21,7 +21,7 @@ from generator._internal.importer.write.stored_rows import stored_rows
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
-from generator._internal.records.stored_files import stored_files
+from generator._internal.records.stored_files import record_stem, stored_files
 from generator._internal.tables.answers import Series
 
 Cells = Mapping[str, str]
@@ -76,7 +76,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
         return None
     if table.target.state == ImportState.NEW:
         for other in stored_files(path.parent):
-            is_of_period = other.stem.partition("--")[0] == draft.period.text
+            is_of_period = record_stem(other.name).partition("--")[0] == draft.period.text
             if is_of_period and _shared_accounts(draft, rows := _read_stored_rows(other, draft, config)):
                 return _twice(table, rows, config.display_path(other))
     elif table.target.state == ImportState.DIFFERENT and (

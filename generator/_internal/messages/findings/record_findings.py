@@ -42,8 +42,9 @@ RECORDS: dict[str, Wording] = {
     ),
     "file-type": Wording(
         N_("「{item}」的文件应以 .{suffix} 结尾，这个文件没有读"),
-        N_("请另存为 .{suffix} 文件，只改名字是不行的"),
-        example="notice/2026-03-01.txt | item=通知公告 | suffix=yaml",
+        N_("{advice}"),
+        example="notice/2026-03-01.txt | item=通知公告 | suffix=yaml | advice=请导入它，再把它移出仓库："
+        "cunwu import ……",
     ),
     "file-suffix": Wording(
         N_("文件名应以小写的 .{suffix} 结尾，这个文件没有读"),
@@ -149,10 +150,8 @@ RECORDS: dict[str, Wording] = {
     ),
     "period-unknown": Wording(
         N_("「{name}」不是一个期间"),
-        N_(
-            "请写成 2026-03、2026Q1、2026H1、2026 或 2026-03-15；后面可加 --名称，名称只用小写字母、数字和短横"
-        ),
-        example="finance/2026-13.csv | name=2026-13.csv",
+        N_("{advice}"),
+        example="finance/2026-13.csv | name=2026-13.csv | advice=照里面的日期，请改名：git mv ……",
     ),
     "period-kind": Wording(
         N_("「{item}」的期间不应写成「{name}」"),
@@ -162,8 +161,8 @@ RECORDS: dict[str, Wording] = {
     ),
     "period-duplicate": Wording(
         N_("同一期间已有 {other}，本文件没有读"),
-        N_("请只保留一个"),
-        example="finance/2026-02.yaml | other=content/qingxi/qingshi/finance/2026-02.csv",
+        N_("要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2"),
+        example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv",
     ),
     # The shape of a table
     "csv-syntax": Wording(

@@ -143,4 +143,5 @@ def _last_display_day(package: Package, resource: Resource, as_of: date) -> date
 def _private_file(config: CountyConfig, village: Village, resource: Resource, suffix: str) -> Path:
     root = config.settings.private_content
     assert root is not None  # a private list was read from it
-    return root / village.folder / resource.item.name / f"{resource.stem}{suffix}"
+    name = f"{resource.stem}{suffix}" if suffix == SALT_SUFFIX else Path(resource.path).name
+    return root / village.folder / resource.item.name / name

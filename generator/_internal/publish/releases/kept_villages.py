@@ -15,6 +15,7 @@ from pathlib import Path
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import FORMATS
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT, Manifest
 from generator._internal.model.publication_log import record_changes
@@ -24,7 +25,8 @@ from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
 from generator._internal.records.record_path import parse_record_path
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.standing_files import logged_file
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS)
 
@@ -198,12 +200,15 @@ class SiteChange:
         slug = self.slugs.get(self.folder_of(path))
         if slug is None:
             return False
+        twins = {f"{record_key(path)}.{suffix}" for suffix in FORMATS} - {path}
+        if any(twin in self.records for twin in twins) and (village := _read_page_states(self.site, slug)):
+            return path.removeprefix(f"{village.folder}/") in village.records
         return path.rpartition("/")[2] in _VILLAGE_FILES or self._address(path) in self.built_pages(slug)
 
     def _address(self, path: str) -> str:
         """Return where a record's page is, also if the file lies in another item's folder."""
-        subject, file = parse_record_path(path, self.config), self.config.root / path
-        if subject.guest is None or not file.is_file():
+        subject = parse_record_path(path, self.config)
+        if subject.guest is None or (file := logged_file(self.config.root, path)) is None:
             return _page_of(path)
         return f"{subject.holding(file.read_bytes()).name}/{subject.stem}"
 

@@ -28,6 +28,7 @@ from generator._internal.publish.releases.release_folders import (
 from generator._internal.publish.releases.rollback_hold import still_held
 from generator._internal.publish.releases.village_trees import TREES, link_tree, tree_in
 from generator._internal.publish.remove_expired_lists import remove_expired_lists
+from generator._internal.records.stored_files import record_key
 
 _ASSETS = "assets/"
 
@@ -188,11 +189,12 @@ def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
     # A village that gets another folder may be edited on the way.
     of_new_folders = (path for path in new if f"{path.rsplit('/', 2)[0]}/village.yaml" not in change.logged)
     carried = {record_of(path) for path in of_new_folders}
+    reformatted = set(map(record_key, new))
 
     def has_moved(path: str) -> bool:
         folder = change.folder_of(path)
         if folder in change.slugs:
-            return (folder, change.logged[path]) in added
+            return (folder, change.logged[path]) in added or record_key(path) in reformatted
         return record_of(path) in carried
 
     return sorted(path for path in gone if not has_moved(path))

@@ -14,6 +14,8 @@ from generator._internal.git.run_git import git_output, run_git, try_git
 from generator._internal.model.publication_log import CHINA, state_after
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.release_folders import RELEASES
+from generator._internal.records.standing_files import logged_file
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.atomic_write import write_atomic
 
 # Below the target: which git tree of the records the log described at which line.
@@ -21,7 +23,7 @@ _LOGGED_TREE = f"{RELEASES}/.records"
 
 
 def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[str, str]:
-    """Read every public record file and return its SHA-256, by the path that findings show.
+    """Read every public record file and return its SHA-256, by its canonical path.
 
     ``moment`` has no effect; existing programs pass it.
     """
@@ -30,7 +32,13 @@ def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[
 
 def hashes_below(content: Path, display_path: str) -> dict[str, str]:
     """Return the SHA-256 of every data file in ``content``, which the log calls ``display_path``."""
-    return {f"{display_path}/{path}": _sha256(content / path) for path in sorted(_files(str(content), ""))}
+    paths = sorted(_files(str(content), ""))
+    respelt = {logged for path in paths if (logged := canonical_path(path)) != path}
+    files = {path: logged_file(content, path) for path in respelt}
+    return {
+        f"{display_path}/{path}": _sha256(files.get(path) or content / path)
+        for path in map(canonical_path, paths)
+    }
 
 
 def committed_tree(content: Path) -> str:
@@ -71,9 +79,9 @@ def hashes_from_log(
     if diff.returncode:
         return None
     display_path, hashes = config.display_path(content), state_after(log.entries[:number])
-    for path in os.fsdecode(diff.stdout).split("\0")[:-1]:
-        if "/." not in f"/{path}" and (content / path).is_file():
-            hashes[f"{display_path}/{path}"] = _sha256(content / path)
+    for path in map(canonical_path, os.fsdecode(diff.stdout).split("\0")[:-1]):
+        if "/." not in f"/{path}" and (file := logged_file(content, path)):
+            hashes[f"{display_path}/{path}"] = _sha256(file)
         else:
             hashes.pop(f"{display_path}/{path}", None)
     return hashes

@@ -17,6 +17,7 @@ from generator._internal.model.manifest import HISTORY, SHALLOW, Manifest
 from generator._internal.model.publication_log import SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.publish.releases.release_folders import RELEASES
 from generator._internal.publish.releases.stage_release import manifest_in
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.atomic_write import write_atomic
 
 _ROLLBACK_FILE = ".held"
@@ -127,7 +128,9 @@ def require_replaced_versions(
         return
     from generator._internal.git.file_hashes import contents_by_path
 
-    versions = contents_by_path(content, config.display_path(content), {path for path, _digest in replaced})
+    versions = contents_by_path(
+        content, config.display_path(content), {path for path, _digest in replaced}, canonical_path
+    )
     if any(digest not in versions.get(path, ()) for path, digest in replaced):
         raise SetupError(
             _(

@@ -36,6 +36,7 @@ from generator._internal.model.shown_records import (
 )
 from generator._internal.publish.releases.release_folders import current_release
 from generator._internal.publish.releases.stage_release import StagedRelease, manifest_in
+from generator._internal.records.stored_files import canonical_path, spellings_of
 
 # Configuration files that no page is rendered from.
 _NOT_RENDERED = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
@@ -59,9 +60,9 @@ def with_shown_changes(
     former = manifest_in(served)
     old, new = (manifest.facts.get("commit", "") for manifest in (former, staged.manifest))
     authors = {} if entry.kind == LogKind.ROLLBACK else authors_by_path(config.root, old, new, pushes)
-    by = {path: authors[path] for path in entry.changes if path in authors}
+    by = {path: names for path, names in _by_record(authors).items() if path in entry.changes}
     if entry.kind != LogKind.ROLLBACK and old and entry.changes:
-        by = _with_earlier_authors(config.root, (old, new), by, entries, entry, pushes)
+        by = _with_earlier_authors(config.root, (old, new), authors, entries, entry, pushes)
     if any(VILLAGE in records for records in shown.values()):
         config_paths = (
             path for path in authors if path.partition("/")[0] in SET_UP_PATHS and path not in _NOT_RENDERED
@@ -76,35 +77,52 @@ def with_shown_changes(
 def _with_earlier_authors(
     root: Path,
     span: tuple[str, str],
-    by: Mapping[str, set[str]],
+    authors: Mapping[str, set[str]],
     entries: Sequence[LogEntry],
     entry: LogEntry,
     pushes: Sequence[Push],
 ) -> dict[str, set[str]]:
-    """Return ``by``, the authors within ``span`` (served commit, new commit), with earlier ones added.
+    """Return by record the ``authors`` within ``span`` (served commit, new commit), and earlier ones.
 
     A change may have begun under another file name, or before the served commit while the file had no page.
     """
     (old, new), logged = span, state_after(entries)
-    since = cache(lambda commit: authors_by_path(root, commit, new, pushes))
+    by, touched = _by_record(authors), _spellings(authors)
+    since = cache(lambda commit: _by_record(authors_by_path(root, commit, new, pushes)))
     gone = [path for path, digest in entry.changes.items() if digest is None]
     authors_of, added = {}, []
     with BlobReader(root, most=None) as reader:
         for path in entry.changes:
-            digest = _digest_at(reader, old, path)
+            names = touched.get(path) or spellings_of(root, path) or [path]
+            file = next((name for name in names[1:] if _digest_at(reader, old, name)), names[0])
+            digest = _digest_at(reader, old, file)
             added += [path] if digest is None else []
             if digest == logged.get(path):
                 authors_of[path] = by.get(path, set())
                 continue
-            earlier = _before_changes(root, old, path)
+            earlier = _before_changes(root, old, file)
             start = next(
-                (commit for commit in earlier if _digest_at(reader, commit, path) == logged.get(path)), ""
+                (commit for commit in earlier if _digest_at(reader, commit, file) == logged.get(path)), ""
             )
             authors_of[path] = since(start).get(path) or joint_authors([by.get(path, ()), ()])
     for path in added:
         former = (authors_of[source] for source in gone if source != path and _may_be_renamed(source, path))
         authors_of[path] = joint_authors([authors_of[path], *former])
     return authors_of
+
+
+def _spellings(paths: Iterable[str]) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = {}
+    for path in paths:
+        found.setdefault(canonical_path(path), []).append(path)
+    return found
+
+
+def _by_record(authors: Mapping[str, set[str]]) -> dict[str, set[str]]:
+    return {
+        record: {name for path in paths for name in authors[path]}
+        for record, paths in _spellings(authors).items()
+    }
 
 
 def _digest_at(reader: BlobReader, commit: str, path: str) -> str | None:

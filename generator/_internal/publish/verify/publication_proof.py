@@ -27,6 +27,7 @@ from generator._internal.model.shown_records import WAITS, ShownState, read_aspe
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.records.stored_files import spellings_of
 
 # In the clone's configuration: the address that has published during a push, the commit that it last
 # confirmed, and the length of the log when something was sent that it did not confirm.
@@ -144,8 +145,9 @@ def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> li
             record_changes(logged, hashes_below(content, display_path) if content.is_dir() else {})
         ):
             # This checkout may have other line endings than the commit.
-            blob = reader.read(f"HEAD:./{path}")
-            if (None if blob is None else hashlib.sha256(blob).hexdigest()) != logged.get(path):
+            blobs = (reader.read(f"HEAD:./{name}") for name in spellings_of(root, path) or [path])
+            digests = (None if blob is None else hashlib.sha256(blob).hexdigest() for blob in blobs)
+            if logged.get(path) not in digests:
                 found.append(path)
     return found
 

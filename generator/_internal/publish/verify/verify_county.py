@@ -59,6 +59,7 @@ from generator._internal.publish.verify.verify_site import (
     with_lag_told_once,
 )
 from generator._internal.publish.verify.web_reader import WebReader
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.system.packed_paths import PackedPaths
 
 
@@ -254,7 +255,7 @@ def _check_history(
         skipped.append(_("这份仓库没有完整的历史，没有核对以前的版本（git fetch --unshallow 取回）"))
         return
     versions = CommittedVersions(
-        root, settings.content, (path for entry in entries for path in entry.changes)
+        root, settings.content, (path for entry in entries for path in entry.changes), canonical_path
     )
     if not versions:
         skipped.append(_("这里没有版本历史，没有核对以前的版本"))

@@ -37,6 +37,7 @@ from generator._internal.model.shown_records import REPLACED_VERSIONS, read_show
 from generator._internal.publish.releases.precompress import decompresses_to
 from generator._internal.publish.releases.shown_changes import shown_path
 from generator._internal.publish.verify.site_parts import SitePart, SiteParts
+from generator._internal.records.stored_files import canonical_path
 
 Read = Callable[[str], bytes | None]
 # Threads that read a site, and files per batch: pages are small, and a web server answers
@@ -259,7 +260,8 @@ def verify_versions(
         for path in sorted(lost):
             # A purge explains only what was published before it.
             later = (names for record, names in purged.items() if lines.get(record, math.inf) > entry.number)
-            if not any(is_named(path, name) for names in later for name in names or ()):
+            named = (name for names in later for name in names or ())
+            if not any(is_named(path, name) or path == canonical_path(name) for name in named):
                 yield Finding.of("history-rewritten", Place(path), number=entry.number)
 
 

@@ -22,6 +22,7 @@ from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, LogKind, is_append_only, read_log
 from generator._internal.publish.log_file import LogFile
+from generator._internal.records.stored_files import record_stem
 from generator._internal.server.backups.backup_state import (
     RESTORING,
     purges_in,
@@ -100,10 +101,10 @@ def lost_records(repository: Path, lines: Sequence[LogEntry]) -> list[str]:
             wanted.clear()  # it may have rewritten them
         wanted |= {digest: path for path, digest in entry.changes.items() if digest}
     # A list is logged under its own name, by the digest of the commitment beside it.
-    stems = {Path(path).name.partition(".")[0] for path in wanted.values()}
+    stems = set(map(record_stem, wanted.values()))
     with BlobReader(repository, most=None) as reader:
         for change in list_changes(repository, ["HEAD"]) if wanted else ():
-            if Path(change.path).name.partition(".")[0] in stems:
+            if record_stem(change.path) in stems:
                 wanted.pop(hashlib.sha256(reader.read(change.blob) or b"").hexdigest(), None)
     return sorted(set(wanted.values()))
 

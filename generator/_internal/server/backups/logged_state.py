@@ -11,12 +11,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.file_versions import committed_names
 from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.shown_records import VILLAGE, ShownState, read_aspects, shown_after
-from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, canonical_path
 
 # The aspects that all villages share: what they are made from, and their title in messages.
 _ASPECTS = {
@@ -40,7 +41,8 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int
             last |= dict.fromkeys(entry.changes, entry)
     with BlobReader(repository, most=None) as reader:
         for path, entry in sorted(last.items()):
-            if not any(_holds(reader, commit, path, entry.changes[path]) for commit in commits):
+            names = committed_names(repository, path, canonical_path)
+            if not any(_holds(reader, commit, names, entry.changes[path]) for commit in commits):
                 yield _with_log_line(path, entry, path)
     for name, entry in _changed_aspects(entries[:last_line], entries):
         paths, title = _ASPECTS[name]
@@ -55,11 +57,12 @@ def changed_set_up(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> l
     return [_with_log_line(_(_ASPECTS[name][1]), aspects[name][1], SET_UP) for name in changed]
 
 
-def _holds(reader: BlobReader, commit: str, path: str, digest: str | None) -> bool:
-    content = reader.read(f"{commit}:{path}")
-    if content is None and digest is not None:
-        content = reader.read(f"{commit}:{path.rpartition('.')[0]}{COMMITMENT_SUFFIX}")
-    return digest == (None if content is None else hashlib.sha256(content).hexdigest())
+def _holds(reader: BlobReader, commit: str, names: Sequence[str], digest: str | None) -> bool:
+    if digest is not None:
+        names = [*names, f"{names[0].rpartition('.')[0]}{COMMITMENT_SUFFIX}"]
+    contents = (reader.read(f"{commit}:{name}") for name in names)
+    digests = [hashlib.sha256(content).hexdigest() for content in contents if content is not None]
+    return digest in digests if digest else not digests
 
 
 def _changed_aspects(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[tuple[str, LogEntry]]:

@@ -24,6 +24,7 @@ from generator._internal.history.corrections.erasures import read_erasures
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.village import Village
@@ -125,11 +126,11 @@ def _is_logged_author(root: Path, patterns: ValuePatterns) -> bool:
 
 def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> Iterator[str]:
     """Yield the positions in a table or a document whose text, once it is read, holds a value."""
-    is_record = format_of(path.name) in ("csv", "yaml") and path.is_file()
+    is_record = format_of(path.name) in FORMATS and path.is_file()
     text = decode_or_none(path.read_bytes()) if is_record and patterns.values else None
     if text is None:
         return
-    if format_of(path.name) != "csv":
+    if format_of(path.name) == "yaml":
         for scalar in read_yaml_text(text):
             if isinstance(scalar, Piece) and patterns.are_shown_in(scalar.text):
                 yield _format_location(display_path, scalar.line)

@@ -26,6 +26,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
 from generator._internal.records.record_path import numbered_subject, parse_record_path
+from generator._internal.records.stored_files import record_key
 from generator._internal.site.parts.number_text import month_day
 
 # The address of a button that opens the drop zone's file chooser.
@@ -129,7 +130,7 @@ def _is_superseded(
     if upload.found.is_published and not upload.found.problem and key in records and records[key].name:
         return True
     record, ending = records.get(key), f"/{key[0]}/{key[1]}"
-    digests = [digest for path, digest in upload.seen.items() if path.rpartition(".")[0].endswith(ending)]
+    digests = [digest for path, digest in upload.seen.items() if record_key(path).endswith(ending)]
     if record is not None and record.name and not record.is_nil and digests and not any(digests):
         return True
     standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)

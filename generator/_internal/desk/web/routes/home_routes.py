@@ -37,7 +37,7 @@ from generator._internal.importer.excel_output.workbook_template import template
 from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.model.period import read_stem
-from generator._internal.records.stored_files import stored_files
+from generator._internal.records.standing_files import stored_records
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.guide_page import guide_url
 from generator._internal.workbooks.open_file import holds_anything
@@ -133,7 +133,7 @@ def correct() -> AnyResponse:
     roots = filter(None, (settings.content, settings.private_content))
     folders = [root / village.folder / hints.item for root in roots] if village and hints.item else []
     # The name is looked up among the folders' files, and never becomes a path.
-    path = next((path for folder in folders for path in stored_files(folder) if path.stem == stem), None)
+    path = next((found[stem] for found in map(stored_records, folders) if stem in found), None)
     location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None
     if path is None or location is None:
         raise BadFormError(_("这张表不在这里了，名单到期就会删去。请把改好的表放进首页。"))

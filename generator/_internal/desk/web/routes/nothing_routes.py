@@ -31,7 +31,6 @@ from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
-from generator._internal.records.package_reader import suffix_of
 
 nothing = Blueprint("nothing", __name__)
 _MAX_LISTED = 60
@@ -119,7 +118,7 @@ def _nil_table(village: Village, obligation: Obligation, context: AppContext) ->
         base
         / village.folder
         / obligation.item.name
-        / f"{obligation.period.text}.{suffix_of(obligation.item)}"
+        / f"{obligation.period.text}.{obligation.item.formats[0]}"
     )
     return SubmittedTable(village, obligation.item.name, obligation.period.text, path, b"", "", NOTHING)
 

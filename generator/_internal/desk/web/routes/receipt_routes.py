@@ -44,7 +44,7 @@ from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
-from generator._internal.records.stored_files import stored_file
+from generator._internal.records.standing_files import stored_file
 
 receipts = Blueprint("receipts", __name__)
 # The most files that one form attaches to a row.

@@ -24,7 +24,7 @@ from generator._internal.importer.import_row import RowDraft, TableSoFar
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import read_stem
 from generator._internal.model.village import Village
-from generator._internal.records.stored_files import stored_files
+from generator._internal.records.stored_files import record_stem, stored_files
 
 # The fields of a stored draft that hold its ``key``, ``shown`` and ``former_number``.
 _KEY, _SHOWN, _NUMBER = "#row", "#shown", "#number"
@@ -99,7 +99,7 @@ class TablesSoFar:
         drafts = []
         for name in sorted(names):
             with suppress(ValueError):
-                period, slug = read_stem(name.rpartition(".")[0])
+                period, slug = read_stem(record_stem(name))
                 if governing := self._config.catalogue.governing(item.name, period):
                     drafts.append(RowDraft(village, governing, period, slug))
         periods = sorted({draft.period for draft in drafts}, reverse=True)

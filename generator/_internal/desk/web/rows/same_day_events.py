@@ -23,12 +23,13 @@ from generator._internal.desk.web.uploads import Upload
 from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.stored_files import record_key
 
 
 def content_of(context: AppContext, submission: Submission, ending: str) -> bytes:
     """Return the submitted file whose path, less its suffix, has this ending; b"" if it is gone."""
     tables = context.office.tables_of(submission.name)
-    return next((ours for path, _now, ours in tables if path.rpartition(".")[0].endswith(ending)), b"")
+    return next((ours for path, _now, ours in tables if record_key(path).endswith(ending)), b"")
 
 
 def is_same_event(item: DisclosureItem, first: bytes, second: bytes) -> bool:
@@ -104,7 +105,7 @@ def taken_up_as_new(context: AppContext, submission: Submission, upload: Upload)
     others = [file.read_bytes()] if file.is_file() else []
     for other in context.submissions():
         if other.is_open and new[0] in other.paths:
-            others.append(content_of(context, other, new[0].rpartition(".")[0]))
+            others.append(content_of(context, other, record_key(new[0])))
     if not others or any(is_draft_of(location.item, upload.document, other) for other in others):
         return upload
     imported = context.read(upload)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.formats.cells.name_dates import period_in_name
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import (
     DateMentions,
@@ -303,7 +304,12 @@ def date_mentions_in(text: str, name: TableFileName | None = None) -> DateMentio
     """Return the period of the file ``name`` if it has one, else the dates in ``text``."""
     if name is not None and name.period is not None:
         return DateMentions(((name.period.start, name.period.end),))
-    return find_dates(text)
+    dates = find_dates(text)
+    # A day or a lone year in a name often says only when the file was saved.
+    period = period_in_name(text) if name is not None and not dates.spans else None
+    if period and period.kind not in ("day", "year"):
+        return replace(dates, spans=((period.start, period.end),))
+    return dates
 
 
 def years_in(texts: Iterable[str]) -> list[int]:

@@ -18,6 +18,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.model.table import Table
+from generator._internal.records.stored_files import canonical_path
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.documents import (
     MEETING,
@@ -482,7 +483,7 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
     version = None if resource.item.is_private else village_data.versions.of(resource.path)
     return SourceReference(
-        path=_("公开部分，原始名单不公开") if resource.item.is_private else resource.path,
+        path=_("公开部分，原始名单不公开") if resource.item.is_private else canonical_path(resource.path),
         commit=version.commit if version else (_("不公开") if resource.item.is_private else _("尚未入库")),
         day=day(version.day) if version else "",
         sha256=digest,

@@ -1,0 +1,94 @@
+"""Gives a file that is no record by its name the command that makes it one."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from itertools import count
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig, mask_digits, printable
+from generator._internal.formats.cells.name_dates import period_in_name
+from generator._internal.formats.cells.title_dates import find_dates, period_of
+from generator._internal.git.run_git import git_output
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import Period, read_stem, stem_of
+from generator._internal.model.village import Village
+from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.source_file import SourceFile
+from generator._internal.records.standing_files import stored_records
+from generator._internal.records.stored_files import format_of
+
+_IMPORTED = ("xlsx", "xlsm", "xls", "et", "ods", "fods", "csv", "tsv", "txt", "docx", "doc", "wps")
+
+
+def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -> Finding:
+    """Return the one finding of a file in a format that its item does not take, or without a period."""
+    item, place = config.catalogue.versions[file.item][-1], Place(file.display_path)
+    path, suffix = Path(file.path), format_of(file.name)
+    if suffix in item.formats:
+        advice = _rename_advice(file, item, config)
+        return Finding.of("period-unknown", place, name=mask_digits(file.name), advice=advice)
+    if other := stored_records(path.parent, item.formats).get(file.stem):
+        return Finding.of("period-duplicate", place, other=config.display_path(other))
+    advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=item.formats[0])
+    if suffix in _IMPORTED:
+        words = ["cunwu", "import", _from_root(path, config), "--village", village.slug, "--item", item.name]
+        if file.stem and (slug := read_stem(file.stem)[1]):
+            words += ("--slug", slug)
+        advice = _("请导入它，再把它移出仓库：{command}").format(command=_command(*words))
+    return Finding.of("file-type", place, item=item.title, suffix=item.formats[0], advice=advice)
+
+
+def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
+    path, stated = Path(file.path), _stated_period(file, item)
+    period = stated or Period.holding(config.settings.disclosure_start, item.period_kind or "year")
+    taken = stored_records(path.parent, item.formats)
+    stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
+    target = path.with_stem(next(stem for stem in stems if stem not in taken))
+    git, old, new = ["git"], _from_root(path, config), _from_root(target, config)
+    if file.is_private:
+        git, old, new = ["git", "-C", _from_root(path.parent, config)], path.name, target.name
+    command = _command(*git, "mv", old, new)
+    if git_output(path.parent, "ls-files", "--others", "--", f":(literal){path.name}"):
+        command = f"{_command(*git, 'add', old)}; {command}"
+    if stated:
+        return _("照里面的日期，请改名：{command}").format(command=command)
+    return _("请把期间写进文件名，例如是{period}的：{command}").format(period=period.title, command=command)
+
+
+def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:
+    """Return the period that the dates in a file suggest: a document's first, or one around a table's."""
+    content = file.read()
+    # A list's dates may be birthdays.
+    text = decode_csv(content, "") if isinstance(content, bytes) and not file.is_private else ""
+    lines = text.splitlines() if isinstance(text, str) else []
+    # An amount such as 2000.10 is no month.
+    texts = (re.sub(r"(?<![\d.])\d+\.\d+(?![\d.])", "", line) for line in lines)
+    spans = [span for line in texts for span in find_dates(line).spans[:1]]
+    if not spans:
+        return None
+    first = spans[0][0]
+    if item.cadence == "standing":
+        return Period.holding(first, "year")
+    if item.period_kind is None:
+        return period_of(spans[0])
+    named = period_in_name(f"{first.year}年 {file.name}")
+    if named and named.kind != "year" and item.takes(named.kind):
+        return named
+    around = (
+        Period.holding(first, kind) for kind in ("month", "quarter", "half", "year") if item.takes(kind)
+    )
+    return next((one for one in around if all(one.start <= a and b <= one.end for a, b in spans)), None)
+
+
+def _from_root(path: Path, config: CountyConfig) -> str:
+    return Path(os.path.relpath(path, config.root)).as_posix()
+
+
+def _command(*words: str) -> str:
+    quoted = (word if re.fullmatch(r"[\w./-]+", word) else shlex.quote(word) for word in words)
+    return mask_digits(printable(" ".join(quoted)))

@@ -1,0 +1,67 @@
+"""Finds the file that stands for a record, also where a period has several."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+
+from generator._internal.git.file_versions import committed_version
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.records.shown_files import ShownFiles
+from generator._internal.records.source_file import read_bytes
+from generator._internal.records.stored_files import (
+    canonical_path,
+    format_of,
+    record_key,
+    spellings_of,
+    stored_files,
+)
+
+
+def stored_records(folder: Path, formats: Sequence[str] = ("csv",)) -> dict[str, Path]:
+    """Return the file of each record in ``folder``, by its canonical stem and in that order."""
+    found: dict[str, Path] = {}
+    for path in (path for suffix in formats for path in stored_files(folder, suffix)):
+        stem = record_key(path.name)
+        if stem != path.name and found.setdefault(stem, path) != path:
+            found[stem] = standing_file((found[stem], path))
+    return dict(sorted(found.items()))
+
+
+def stored_file(folder: Path, stem: str, *formats: str) -> Path:
+    """Return the file of a record as its folder spells it, or the path that a new one gets.
+
+    ``formats`` are those of its item; without them it is a table.
+    """
+    formats = formats or ("csv",)
+    return stored_records(folder, formats).get(stem, folder / f"{stem}.{formats[0]}")
+
+
+def logged_file(root: Path, path: str) -> Path | None:
+    """Return the file below ``root`` that is read as the canonical ``path``."""
+    files = [root / name for name in spellings_of(root, path)]
+    return standing_file(files) if files[1:] else next(iter(files), None)
+
+
+def standing_file(twins: Iterable[Path]) -> Path:
+    """Return the file that was published, or else the one whose name is most like the program's."""
+
+    def rank(path: Path) -> tuple[object, ...]:
+        name, suffix = path.name, format_of(path.name)
+        unusual = canonical_path(name) != name, suffix != "yaml", path.suffix != f".{suffix}"
+        return not _was_published(path), *unusual, len(name), name
+
+    return min(twins, key=rank)
+
+
+def _was_published(path: Path) -> bool:
+    """Return whether the file holds, or once held, the version that is online."""
+    root = next((folder for folder in path.parents if (folder / LOG).is_file()), None)
+    digest = ShownFiles(root / LOG).online(path.relative_to(root).as_posix()) if root else ""
+    if not digest:
+        return False
+    content = read_bytes(str(path), "")
+    if isinstance(content, bytes) and hashlib.sha256(content).hexdigest() == digest:
+        return True
+    return committed_version(path.parent, path.name, digest) is not None

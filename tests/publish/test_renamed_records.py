@@ -1,0 +1,154 @@
+"""A record is the same one under any name, and its name stays out of the site and the log."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
+from tests.support.privacy.files import workbook
+from tests.support.privacy.purging import DONE, run
+from tests.support.publish.shown_county import AUGUST, LEDGER, VILLAGE, ShownCounty
+
+WORDS = "阿宝整理"
+FREE = f"{VILLAGE}/finance/2026年8月 {WORDS}.csv"
+DOWNLOAD = "data/finance-2026-08.csv"
+
+
+@pytest.fixture(scope="module")
+def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    ShownCounty(folder := tmp_path_factory.mktemp("first")).begin()
+    return folder
+
+
+@pytest.fixture
+def county(first: Path, tmp_path: Path) -> ShownCounty:
+    return ShownCounty(shutil.copytree(first, tmp_path / "copy", symlinks=True))
+
+
+def kinds(county: ShownCounty) -> list[str]:
+    return sorted(kind for _title, kind, _money in county.told())
+
+
+def assert_proved(county: ShownCounty) -> None:
+    assert "全部相符" in county.run("verify", county.www / "current")
+    pages = [*county.www.glob("current/*"), *(county.root / "site").rglob("*")]
+    assert [page for page in pages if page.is_file() and WORDS.encode() in page.read_bytes()] == []
+
+
+def purge(county: ShownCounty, *options: str, value: str = "") -> None:
+    county.commit()
+    done = run(Repo(county.root), *options, *DONE, given=f"{value}\n")
+    assert done.exit_code == 0, done.output
+    county.publish()
+
+
+def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
+    county.edit(AUGUST, "1000.00", "1100.00")
+    county.publish()
+    told = county.told()
+    # Saved anew, so that git finds the two files unlike.
+    (county.root / FREE).write_text((county.root / AUGUST).read_text("utf-8"), "utf-16")
+    county.git("rm", AUGUST)
+    county.publish()
+
+    assert county.told() == told
+    assert "维修水渠" not in county.run("diff", "HEAD~1", "HEAD")
+
+    county.write(FREE, LEDGER.replace("1000.00", "1300.00"))
+    county.publish()
+
+    assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
+    log = county.run("log", "qingshi/finance/2026-08", "--format", "json")
+    assert all(amount in log for amount in ("1000", "1100", "1300"))
+    assert_proved(county)
+    county.run("reproduce", "HEAD", county.www / "current")
+
+
+def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCounty):
+    county.git("mv", AUGUST, FREE)
+    county.edit(FREE, "1000.00", "1OOO")
+    county.publish()
+
+    assert "1000.00" in county.served(DOWNLOAD)
+    assert county.told() == []
+    assert_proved(county)
+
+
+def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(county: ShownCounty):
+    county.git("mv", AUGUST, FREE)
+    county.edit(FREE, "1000.00", "1100.00")
+    county.publish()
+    county.write(AUGUST, LEDGER.replace("1000.00", "1300.00"))
+    county.publish()
+
+    assert "1100.00" in county.served(DOWNLOAD)
+    assert cunwu("check", cwd=county.root).stdout.count("[period-duplicate]") == 1
+    assert kinds(county) == ["改动"]
+    assert_proved(county)
+
+    county.git("rm", FREE)
+    county.publish()
+
+    assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
+
+
+def test_a_purge_reaches_a_freely_named_file(county: ShownCounty):
+    county.git("mv", AUGUST, FREE)
+    county.edit(FREE, "维修水渠", "维修水渠欧阳某戊")
+    county.publish()
+
+    purge(county, value="欧阳某戊")
+
+    assert "欧阳某戊" not in county.served(DOWNLOAD)
+    assert kinds(county) == ["改动", "清除了个人信息"]
+    assert_proved(county)
+
+    purge(county, "--file", FREE)
+
+    assert kinds(county).count("清除了个人信息") == 2
+    assert_proved(county)
+
+
+def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp_path: Path):
+    county.git("mv", AUGUST, FREE)
+    (sheet := tmp_path / "August 2026.csv").write_text(LEDGER.replace("1000.00", "1100.00"), "utf-8")
+
+    county.run("import", sheet, "--village", "qingshi", "--item", "finance", "--replace")
+
+    assert list((county.root / FREE).parent.iterdir()) == [county.root / FREE]
+    assert "1100.00" in (county.root / FREE).read_text("utf-8")
+
+
+def advised(county: ShownCounty, file: str) -> str:
+    findings = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
+    (hint,) = (finding["hint"] for finding in findings if finding["file"] == file)
+    return str(hint).partition("：")[2]
+
+
+def test_the_command_for_a_name_without_a_period_works(county: ShownCounty):
+    file = f"{VILLAGE}/finance/收支 (新).csv"
+    (county.root / AUGUST).rename(county.root / file)
+
+    subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
+
+    assert (county.root / AUGUST).read_text("utf-8") == LEDGER
+
+
+def test_the_command_for_a_workbook_works(county: ShownCounty):
+    file, rows = FREE.replace(".csv", ".xlsx"), LEDGER.replace("1000.00", "1100.00").splitlines()
+    county.git("rm", AUGUST)
+    (county.root / file).parent.mkdir()
+    (county.root / file).write_bytes(workbook([row.split(",") for row in rows]))
+    county.publish()
+
+    county.run(*shlex.split(advised(county, file))[1:])
+
+    assert "1100.00" in (county.root / AUGUST).read_text("utf-8")
+    assert_proved(county)
