@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.importer.documents.document_yaml import rows_of
 from generator._internal.importer.documents.identify_document import identify_document
 from generator._internal.importer.documents.reading.text_source import read_source
+from generator._internal.records.document_yaml import rows_of
 from tests.support.cli import cunwu
 from tests.support.importer.word_documents import SIGNED, index, read
 from tests.support.importer.word_files import run, word_file

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.importer.documents.document_yaml import rows_of
+from generator._internal.records.document_yaml import rows_of
 from tests.support.importer import statements
 from tests.support.importer.documents import errors, imported
 from tests.support.importer.word_documents import SIGNED, body, open_texts, read

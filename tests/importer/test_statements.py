@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.importer.documents.document_yaml import rows_of
+from generator._internal.records.document_yaml import rows_of
 from tests.support.importer.statements import BALANCE, INCOME, read
 from tests.support.importer.word_documents import open_texts
 

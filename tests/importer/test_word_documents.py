@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from generator._internal.importer.documents.document_yaml import rows_of
 from generator._internal.importer.documents.fields.document_account import update_dispositions
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_source import read_source
+from generator._internal.records.document_yaml import rows_of
 from tests.support.importer.word_documents import SIGNED, body, index, open_texts, read
 from tests.support.importer.word_files import ARTICLES, PICTURE, numbered, run, table, word_file
 

@@ -15,8 +15,8 @@ from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields
-from generator._internal.importer.documents.document_yaml import document_text, fields_of
 from generator._internal.model.period import read_stem
+from generator._internal.records.document_yaml import document_text, fields_of
 from tests.support.desk.clerks import (
     Clerk,
     enrolled,

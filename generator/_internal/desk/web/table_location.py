@@ -14,12 +14,12 @@ from pathlib import Path
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.uploads import TableHints, Upload
 from generator._internal.importer.documents.document_fields import day_of
-from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.documents.fields.document_period import filed_period, is_interim
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
+from generator._internal.records.document_yaml import fields_of
 from generator._internal.records.record_path import numbered_subject, parse_record_path
 from generator._internal.records.standing_files import stored_file, stored_records
 from generator._internal.records.stored_files import format_of

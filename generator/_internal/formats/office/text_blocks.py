@@ -13,7 +13,7 @@ class Paragraph:
     """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
 
     A row of a table that is read as a line of text has its ``cells``. A line ``is_heading`` where it is
-    centred or has a heading's style.
+    centred or has a heading's style, and ``is_section`` where markup says that a section begins with it.
     """
 
     text: str
@@ -22,6 +22,7 @@ class Paragraph:
     level: int = 0
     cells: tuple[str, ...] = ()
     is_heading: bool = False
+    is_section: bool = False
 
 
 @frozen

@@ -10,7 +10,6 @@ from pathlib import Path
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.quoting import quoted
-from generator._internal.importer.documents.document_yaml import DocumentText, document_text, fields_of
 from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import (
@@ -34,6 +33,7 @@ from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.stored_names import new_against_file
+from generator._internal.records.document_yaml import DocumentText, document_text, fields_of
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.standing_files import stored_file

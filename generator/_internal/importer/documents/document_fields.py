@@ -8,8 +8,8 @@ from datetime import date
 from generator._internal.formats.cells.amounts import is_plain_decimal, read_amount, written
 from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.importer.documents.document_yaml import field_name, rows_of, tidy_text
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.records.document_yaml import field_name, rows_of, tidy_text
 
 # A field that allows at most this many characters is a single line.
 _ONE_LINE_LENGTH = 200

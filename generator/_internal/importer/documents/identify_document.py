@@ -9,12 +9,6 @@ from pathlib import PurePath
 from generator._internal.formats.cells.grid import Workbook
 from generator._internal.formats.cells.normalise_label import without_brackets
 from generator._internal.formats.office.text_blocks import Block, DocumentTable, Paragraph
-from generator._internal.importer.documents.fields.document_frame import (
-    NOTICE_KINDS,
-    Lines,
-    read_masthead,
-    read_sign_off,
-)
 from generator._internal.importer.documents.reading.text_source import SourceError, read_source
 from generator._internal.importer.documents.statements.read_statement import (
     INTERIM,
@@ -30,6 +24,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
 )
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
+from generator._internal.records.prose.frame import NOTICE_KINDS, Lines, read_masthead, read_sign_off
 from generator._internal.system.lazy_regex import lazy_regex
 
 # Title words that identify a document besides its item's title, the most specific first.

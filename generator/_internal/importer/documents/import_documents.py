@@ -13,7 +13,6 @@ from datetime import date
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.importer.documents.check_document import DocumentDraft, check_document, masked_draft
 from generator._internal.importer.documents.document_fields import tidy_fields
-from generator._internal.importer.documents.document_yaml import field_name, given_name, rows_of
 from generator._internal.importer.documents.fields.document_account import (
     OPEN,
     SourceLine,
@@ -50,6 +49,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
+from generator._internal.records.document_yaml import field_name, given_name, rows_of
 from generator._internal.records.find_files import County
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.tables.cell_findings import CellFinding

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from generator._internal.importer.documents.document_yaml import given_name, rows_of
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator._internal.importer.import_results import ImportedDocument, ImportedTable
 from generator._internal.messages import N_, _
+from generator._internal.records.document_yaml import given_name, rows_of
 
 _STATES = {
     "new": N_("新写 {path}"),

@@ -45,7 +45,6 @@ from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.desk.web.views.source_account import read_document_source
 from generator._internal.importer.documents.check_document import masked_draft
 from generator._internal.importer.documents.document_fields import tidy_fields, with_fields
-from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.documents.fields.document_account import OPEN, with_lines
 from generator._internal.importer.documents.fields.document_period import (
     filed_period,
@@ -60,6 +59,7 @@ from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
+from generator._internal.records.document_yaml import fields_of
 
 document = Blueprint("document", __name__)
 _PREFIX = "field."

@@ -57,11 +57,11 @@ from generator._internal.desk.web.views.submission_view import (
     tell_of_included,
 )
 from generator._internal.desk.web.views.upload_view import recognised_tables
-from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.records.csv_file import read_csv
+from generator._internal.records.document_yaml import fields_of
 from generator._internal.records.party_file import read_party_lines, with_party_columns
 from generator._internal.records.table_reader import TableReader
 

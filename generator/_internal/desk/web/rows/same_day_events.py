@@ -20,9 +20,9 @@ from generator._internal.desk.web.table_location import (
     parse_table_path,
 )
 from generator._internal.desk.web.uploads import Upload
-from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.document_yaml import fields_of
 from generator._internal.records.stored_files import record_key
 
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.table_location import TablePath
-from generator._internal.importer.documents.document_yaml import fields_of, rows_of
 from generator._internal.importer.write.table_csv import Row, RowsDiff, difference, parse_table_rows
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE
+from generator._internal.records.document_yaml import fields_of, rows_of
 from generator._internal.site.public_table import MASKS
 
 SHOWN = 200

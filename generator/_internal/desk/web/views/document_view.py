@@ -14,10 +14,10 @@ from dataclasses import replace
 from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.importer.documents.document_fields import is_long
-from generator._internal.importer.documents.document_yaml import field_name, rows_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.records.document_yaml import field_name, rows_of
 from generator._internal.tables.cell_findings import CellFinding
 
 _DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")

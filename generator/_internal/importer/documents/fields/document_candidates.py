@@ -8,12 +8,13 @@ from __future__ import annotations
 import re
 
 from generator._internal.formats.office.text_blocks import Paragraph
-from generator._internal.importer.documents.document_yaml import field_name, rows_of
 from generator._internal.importer.documents.fields.document_account import OPEN
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.fields.other_events import is_of_other_event, words_before
+from generator._internal.importer.documents.fields.other_events import words_before
 from generator._internal.messages import _
 from generator._internal.model.item import Field, TableSchema
+from generator._internal.records.document_yaml import field_name, rows_of
+from generator._internal.records.prose.days import is_of_other_event
 from generator._internal.system.lazy_regex import lazy_regex
 
 POST = "副主任|主任|妇女委员|委员|副?理事长|副?监事长|理事|监事"

@@ -2,61 +2,11 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
 from datetime import date
 
-from generator._internal.formats.cells.date_parser import read_day
-from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.fields.other_events import is_of_other_event
 from generator._internal.messages import _
-from generator._internal.model.item import Field
-from generator._internal.system.lazy_regex import lazy_regex
-
-# The date field of a text that has no day but that of its issue, like a notice.
-ISSUED = "日期"
-_MONTH_OR_DAY = r"\s*[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
-_YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
-DAY = re.compile(
-    rf"{_YEAR}[年./-]{_MONTH_OR_DAY}[月./-]{_MONTH_OR_DAY}[日号]?|{_MONTH_OR_DAY}月{_MONTH_OR_DAY}[日号]"
-)
-_ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
-_SENTENCE, _CLAUSE = re.compile(r"[。；;\n]"), re.compile(r"[，,()（）]")
-# The words by which a clause dates an event, where the name of its field would match too much.
-_EVENTS = {
-    "选举": re.compile("(?:进行|举行|召开)(?!.*(?:登记|推选|提名)).*选举|投票|选举日|选举产生"),
-    "会议": re.compile("(?:召开|举行)(?!.*(?:两委|支部|支委))"),
-    "通过": re.compile("通过|表决"),
-    "截止": re.compile("截止|即日起[至到]"),
-    "施行": re.compile("施行|实施|执行|生效"),
-}
-_CITING = lazy_regex("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
-_SIGNERS = lazy_regex(
-    r"(?:(?:记录|记录员|监票|总监票|计票|唱票|制表|填表|编制|审核|复核|负责|单位负责|财务负责|会计|会计主管|主管会计|出纳|"
-    r"报账员|理事长|监事长|签字|签名)人?(?:\(?签[字名章]\)?)?:[^:，,。0-9]{0,14}?)+"
-)
-
-
-def label_stem(text: str) -> str:
-    """Return a label without its optional suffix: 主持人 equals 主持."""
-    plain, _bracketed = without_brackets(text)
-    return _ENDING.sub("", plain) or plain
-
-
-def is_signers(text: str) -> bool:
-    """Return whether a line only names those who signed or took the minutes."""
-    return len(text) <= 120 and bool(_SIGNERS.fullmatch(normalise_label(text).replace("|", "")))
-
-
-def day_in(text: str, signed: date | None) -> date | None:
-    """Return the day that ``text`` is; one without a year is the last such day up to the ``signed`` one."""
-    words = re.sub("[ΟО]", "〇", normalise_label(text))
-    try:
-        day = read_day(words, signed.year if signed else None)
-        return read_day(words, signed.year - 1) if signed and day > signed else day
-    except ValueError:
-        return None
+from generator._internal.records.prose.days import ISSUED, named_days
 
 
 def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> None:
@@ -74,26 +24,11 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
         )
         if line.cells or index in reading.dispositions or is_dated:
             continue
-        for sentence in _SENTENCE.split(line.text):
-            for clause in _CLAUSE.split(sentence):
-                days = DAY.findall(clause)
-                named = _columns_named_in(columns, clause)
-                if not named and len(DAY.findall(sentence)) == 1:
-                    named = [name for name in _columns_named_in(columns, sentence) if name == main]
-                for words in days:
-                    if _is_cited(sentence, clause, words) or (
-                        main in named and re.search("[将拟]于", clause)
-                    ):
-                        # It is no candidate, and the day of the signature is then no safe guess either.
-                        others.append((index, None))
-                        continue
-                    name = named[0] if len(days) == len(named) == 1 else ""
-                    day = day_in(words, signed[1] if signed and name == main else None)
-                    # What has passed when a notice is signed is nothing that it announces.
-                    if name and day and not (main == ISSUED and signed and day < signed[1]):
-                        stated.setdefault(name, {}).setdefault(day, index)
-                    else:
-                        others.append((index, day))
+        for name, day in named_days(line.text, reading.item.schema, signed[1] if signed else None):
+            if name and day:
+                stated.setdefault(name, {}).setdefault(day, index)
+            else:
+                others.append((index, day))
     for name, found in stated.items():
         if len(found) == 1:
             ((day, index),) = found.items()
@@ -104,20 +39,3 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
         if main and day and reading.quote(index, main, day.isoformat()):
             message = _("原文没有写明「{field}」，先填了文中的 {day}。请核对")
             reading.notes.append(message.format(field=main, day=day.isoformat()))
-
-
-def _is_cited(sentence: str, clause: str, words: str) -> bool:
-    """Return whether a day is that of another event, or of a document that the text cites or repeals."""
-    before, _words, after = clause.partition(words)
-    is_repealed = re.match(r"[^起]{0,12}的", after) and re.search("废止|作废|失效", sentence)
-    is_other = is_of_other_event(sentence.partition(words)[0]) or is_of_other_event(after.partition("了")[0])
-    return bool(is_repealed or is_other or _CITING.search(before))
-
-
-def _columns_named_in(columns: Sequence[Field], clause: str) -> list[str]:
-    stems = {column.name: label_stem(column.name) for column in columns}
-    return [
-        name
-        for name, stem in stems.items()
-        if (_EVENTS[stem].search(clause) if stem in _EVENTS else stem in clause)
-    ]

@@ -9,17 +9,17 @@ from datetime import date
 from generator._internal.config.catalogue.describe_field import kind_of
 from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.fields.document_account import UNDERSTOOD
-from generator._internal.importer.documents.fields.document_dates import (
+from generator._internal.importer.documents.fields.document_reading import DocumentReading
+from generator._internal.messages import _
+from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.records.prose.days import (
     DAY,
     ISSUED,
     day_in,
+    is_of_other_event,
     is_signers,
     label_stem,
 )
-from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.fields.other_events import is_of_other_event
-from generator._internal.messages import _
-from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LABELLED = lazy_regex(r"([^:：，。；\s]{1,14}|\w\s+\w)\s*[:：]\s*(.+)", re.DOTALL)

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from generator._internal.formats.office.text_blocks import Block, Paragraph
-from generator._internal.importer.documents.document_yaml import field_name
 from generator._internal.model.item import DisclosureItem
+from generator._internal.records.document_yaml import field_name
 
 
 @dataclass(slots=True)

@@ -9,14 +9,14 @@ from datetime import date
 from generator._internal.formats.cells.numerals import read_sum
 from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.importer.documents.document_fields import day_of, tidy_fields
-from generator._internal.importer.documents.document_yaml import field_name, rows_of
 from generator._internal.importer.documents.fields.document_candidates import round_at
-from generator._internal.importer.documents.fields.document_dates import DAY, day_in
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
-from generator._internal.importer.documents.fields.other_events import is_of_other_event, words_before
+from generator._internal.importer.documents.fields.other_events import words_before
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
+from generator._internal.records.document_yaml import field_name, rows_of
+from generator._internal.records.prose.days import DAY, day_in, is_of_other_event
 from generator._internal.system.lazy_regex import lazy_regex
 
 # A text must state at least this many counts to fill a list of votes.

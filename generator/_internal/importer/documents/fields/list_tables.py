@@ -12,11 +12,11 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.office.text_blocks import DocumentTable, row_text
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, UNDERSTOOD
 from generator._internal.importer.documents.fields.document_candidates import POST, post_above, round_at
-from generator._internal.importer.documents.fields.document_dates import is_signers
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.recognise.value_aliases import spellings_for
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.footers import is_footer
 from generator._internal.tables.rows.row_kinds import is_total

@@ -30,7 +30,7 @@ from generator._internal.importer.documents.fields.document_candidates import (
     take_candidates,
     take_outcomes,
 )
-from generator._internal.importer.documents.fields.document_dates import is_signers, take_dates
+from generator._internal.importer.documents.fields.document_dates import take_dates
 from generator._internal.importer.documents.fields.document_frame import take_masthead, take_sign_off
 from generator._internal.importer.documents.fields.document_labels import is_form, take_labels
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
@@ -41,6 +41,7 @@ from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
+from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 
 _PERSONS = lazy_regex("姓名|户主|身份证")

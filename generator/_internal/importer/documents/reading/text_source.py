@@ -16,6 +16,7 @@ from generator._internal.formats.office.word_body import BODY, read_word_body
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Limits
 from generator._internal.messages import _
+from generator._internal.records.prose.markdown_lines import markdown_lines
 from generator._internal.workbooks.open_file import open_workbook
 
 __all__ = ["Block", "DocumentTable", "Paragraph", "SourceError", "read_source"]
@@ -44,6 +45,8 @@ def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]
     text = decode_or_none(content)
     if text is None or content.startswith(b"%PDF"):
         raise SourceError(_("「{name}」里读不出文字。请把文字复制了粘贴，或一格一格填。").format(name=name))
+    if suffix == ".md":
+        return tuple(line for _number, line in markdown_lines(text.splitlines()))
     return tuple(_text_blocks(text))
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from generator._internal.importer.documents.document_yaml import fields_of
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.document_file import read_document
+from generator._internal.records.document_yaml import fields_of
 from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 

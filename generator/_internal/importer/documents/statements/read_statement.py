@@ -16,7 +16,6 @@ from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.formats.office.text_blocks import DocumentTable
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, text_field_of
-from generator._internal.importer.documents.fields.document_dates import is_signers
 from generator._internal.importer.documents.fields.document_frame import take_sign_off
 from generator._internal.importer.documents.fields.document_labels import take_labels
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
@@ -35,6 +34,7 @@ from generator._internal.importer.documents.statements.statement_rows import (
 )
 from generator._internal.messages import _
 from generator._internal.model.period import Period
+from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 
 BALANCE, INCOME = "balance_sheet", "distribution"

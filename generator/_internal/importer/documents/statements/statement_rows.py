@@ -16,10 +16,10 @@ from generator._internal.formats.cells.normalise_label import normalise_label, w
 from generator._internal.formats.cells.units import money_factor, unit_of_heading
 from generator._internal.formats.office.text_blocks import row_text
 from generator._internal.importer.documents.fields.document_account import OPEN, UNDERSTOOD
-from generator._internal.importer.documents.fields.document_dates import is_signers
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
+from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 
 CLOSING, OPENING, BEGINNING = "closing", "opening", "beginning"

@@ -1,0 +1,1 @@
+"""Reads the title, days and articles of running text, committed or imported."""
