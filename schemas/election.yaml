@@ -2,10 +2,10 @@ name: election
 title: 换届选举
 description: 选举的登记、投票、计票和当选结果，首次投票与另行选举分别列出
 fields:
-  - {name: 名称, type: string, example: 第十二届村民委员会换届选举, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类型, type: string, example: 换届, role: kind, constraints: {enum: [换届, 补选, 罢免]}}
-  - {name: 选举方式, type: string, example: 全体选民, role: mode, constraints: {enum: [全体选民, 户代表, 居民代表, 村民代表会议]}}
-  - {name: 提名方式, type: string, example: 村民提名, role: nomination, constraints: {enum: [村民提名, 居民提名, 不提名候选人]}}
+  - {name: 名称, type: string, example: 第十二届村民委员会换届选举, role: lead, constraints: {required: true, maxLength: 150}}
+  - {name: 类型, type: string, example: 换届, role: kind, spellings: {换届: [换届选举, general, general election, regular], 补选: [补充选举, 缺额补选, 增补, by-election, special election], 罢免: [recall]}, constraints: {enum: [换届, 补选, 罢免]}}
+  - {name: 选举方式, type: string, example: 全体选民, role: mode, spellings: {全体选民: [all voters], 户代表: [户代表选举, 户代表投票, households], 村民代表会议: [村民代表, 村民代表大会, 村民代表会议推选, 村民代表会议选举, representatives]}, constraints: {enum: [全体选民, 户代表, 居民代表, 村民代表会议]}}
+  - {name: 提名方式, type: string, example: 村民提名, role: nomination, spellings: {村民提名: [村民直接提名]}, constraints: {enum: [村民提名, 居民提名, 不提名候选人]}}
   - {name: 应选总数, type: integer, unit: 人, example: "5", role: seats, description: 换届时写整个委员会的人数, constraints: {minimum: "1"}}
   - {name: 选举委员会产生日, type: date, example: "2026-03-12"}
   - {name: 选民名单公布日, type: date, example: "2026-03-20"}
@@ -23,11 +23,21 @@ fields:
   - {name: 离任人, type: string, example: 乙某某, role: member, optional: true, description: 补选接替的是谁；几个人用顿号隔开, constraints: {maxLength: 60}}
   - {name: 主持, type: string, example: 村民选举委员会}
   - {name: 说明, type: string, role: text, constraints: {maxLength: 2000}}
+  - {name: 届次, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 选举事项, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 投票方式, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 地点, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 监票人, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 计票人, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 唱票人, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 当选人, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 公布单位, type: string, optional: true, constraints: {maxLength: 200}}
+unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 parts:
   投票:
     title: 投票情况
     fields:
-      - {name: 轮次, type: string, example: 首次投票, role: round, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
+      - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 投票日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
       - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记], constraints: {minimum: "0"}}
       - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], constraints: {minimum: "0"}}
@@ -48,40 +58,66 @@ parts:
     primaryKey: [轮次]
     short:
       ask: [登记选民, 参加投票]
-      keys: {登记选民: [登记选民数, 选民人数], 参加投票: [参加投票人数, 投票人数]}
+      keys:
+        轮次: [round]
+        投票日: [日期, 选举日, 选举日期, 选举时间, 投票日期, date, election_date, election_day]
+        登记选民: [登记选民数, 登记选民人数, 选民人数, 选民数, 选民, 应到, 应到人数, 应到选民, 应到代表, 应参选人数, registered, registered_voters, voters_registered, eligible, eligible_voters, electorate, total_voters]
+        参加投票: [参加投票人数, 参加投票数, 投票人数, 实际投票人数, 参选人数, 实到, 实到人数, 实到选民, 实到代表, voted, turnout, voter_turnout, voters_voted, votes_cast, ballots_cast, participants, voters_present]
+        委托投票: [proxy_votes, proxies]
+        参选率: [投票率, turnout, voter_turnout, turnout_rate, turnout_percent]
+        发出选票: [发出选票数, 发出票数, 发放选票, issued, ballots_issued]
+        收回选票: [收回选票数, 收回票数, returned, ballots_returned]
+        有效票: [有效票数, valid, valid_votes, valid_ballots]
+        废票: [废票数, 无效票数, invalid, invalid_votes, invalid_ballots, spoiled, spoilt, spoiled_ballots, spoilt_ballots]
+        弃权票: [弃权票数, abstentions, blank, blank_ballots]
       defaults: {轮次: 首次投票}
       in_head: true
       from_head: {投票日: 选举日}
+      may_lack: [投票日]
       implied_by: 候选人
   职数:
     title: 应选职数
     fields:
-      - {name: 轮次, type: string, example: 首次投票, role: round, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
+      - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 职务, type: string, example: 主任, role: post, constraints: {required: true}}
       - {name: 应选, type: integer, unit: 人, example: "1", role: seats, constraints: {required: true, minimum: "1"}}
     primaryKey: [轮次, 职务]
     short:
-      keys: {职务: [职位], 应选: [应选名额, 应选人数, 名额, 人数]}
+      keys:
+        轮次: [round]
+        职务: [职位, 岗位, position, post, office, role]
+        应选: [应选名额, 应选人数, 名额, 人数, seats]
       defaults: {轮次: 首次投票}
       optional: true
   候选人:
     title: 候选人得票
     fields:
-      - {name: 轮次, type: string, example: 首次投票, role: round, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
+      - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 职务, type: string, example: 主任, role: post, constraints: {required: true}}
-      - {name: 姓名, type: string, example: 甲某某, role: candidate, aliases: [候选人, 候选人姓名], constraints: {required: true, maxLength: 20}}
-      - {name: 性别, type: string, example: 女, role: sex, constraints: {enum: [男, 女]}}
+      - {name: 姓名, type: string, example: 甲某某, role: candidate, aliases: [候选人, 候选人姓名], constraints: {required: true, maxLength: 60}}
+      - {name: 性别, type: string, example: 女, role: sex, spellings: {男: [male, m], 女: [female, f]}, constraints: {enum: [男, 女]}}
       - {name: 提名, type: string, example: 正式候选人, role: nominated, constraints: {enum: [正式候选人, 另选人]}}
       - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
       - {name: 得票, type: integer, unit: 票, example: "421", role: votes, aliases: [得票数, 票数, 赞成票], constraints: {required: true, minimum: "0"}}
       - {name: 反对, type: integer, unit: 票, example: "120", role: against, aliases: [反对票], constraints: {minimum: "0"}}
       - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, aliases: [弃权票], constraints: {minimum: "0"}}
-      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
+      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], spellings: {当选: [是, 已当选, √, ✓, 连任, 当选主任, 当选副主任, 当选委员, elected, re-elected, won, win, winner, "yes", "y", "true"], 未当选: [否, 落选, 不当选, 未选上, 未过半, 未过半数, ×, not elected, unelected, lost, defeated, "no", "n", "false"], 进入另行选举: [进入第二轮, 进入下一轮, runoff]}, constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
+      - {name: 备注, type: string, optional: true, constraints: {maxLength: 200}}
     primaryKey: [轮次, 职务, 姓名]
+    unshown: [序号, 编号, 名次, 排名, 得票率, 年龄, 政治面貌, 文化程度, 学历, 民族, 组, 组别, "no", number, id, rank, percent, percentage, share, vote_share, age, group]
     short:
       ask: [姓名, 职务, 得票, 结果]
-      keys: {职务: [职位], 结果: [当选]}
-      spellings: {结果: {是: 当选, 否: 未当选, 落选: 未当选}}
+      keys:
+        轮次: [round]
+        职务: [职位, 岗位, 竞选职务, 竞选职位, 候选职务, 参选职务, 拟任职务, 当选职务, position, post, office, role]
+        姓名: [名字, name, candidate, candidate_name]
+        性别: [sex, gender]
+        得票: [赞成, 赞成票数, 所得票数, votes, vote_count, votes_received, votes_for]
+        反对: [反对票数, against, votes_against]
+        弃权: [abstain, abstained]
+        结果: [当选, 当选与否, result, outcome, status, elected, won, winner]
+        备注: [说明, note, notes, remark, remarks]
+      may_lack: [职务, 结果, 备注]
       defaults: {轮次: 首次投票}
   公告:
     title: 公告
@@ -139,19 +175,37 @@ parts:
     primaryKey: [职务, 姓名, 投票日]
 short:
   ask: [名称, 类型, 选举日, 应选总数]
+  may_lack: [名称, 选举日]
   keys:
-    名称: [标题, 选举名称]
-    选举日: [日期, 选举日期, 选举时间, 投票日, 投票日期]
-    应选总数: [应选, 应选名额, 应选人数, 名额]
-    说明: [备注]
-    投票: [投票情况]
-    职数: [应选, 应选名额, 应选人数, 应选职数, 名额]
-    候选人: [候选人得票, 选举结果]
-  spellings: {类型: {换届选举: 换届}}
+    名称: [标题, 选举名称, 选举, name, title, election, election_name]
+    类型: [选举类型, type, kind, election_type]
+    选举事项: [类型, 选举类型, type, kind, election_type]
+    选举方式: [方式, method]
+    投票方式: [选举方式, 方式, method, voting_method]
+    选举日: [日期, 时间, 选举日期, 选举时间, 投票日, 投票日期, date, election_date, election_day, held_on]
+    结果公布日: [公布日期, 公告日期, 公示日期, announced, announced_on]
+    应选总数: [应选, 应选名额, 应选人数, 名额, seats]
+    任期: [term, term_of_office]
+    任期起: [term_start]
+    任期止: [term_end]
+    事由: [原因, 补选原因, reason]
+    主持: [主持人, 选举委员会, presided_by, organiser, organizer]
+    说明: [备注, 注, note, notes, remarks, description]
+    届次: [届别, 届]
+    地点: [选举地点, 投票地点, 会场, place, location, venue, polling_place]
+    监票人: [监票, 监票员, 总监票人, scrutineer, scrutineers, observers, monitors, supervisors]
+    计票人: [计票, 计票员, tellers, counters, counted_by]
+    唱票人: [唱票, 唱票员]
+    当选人: [当选, 当选人员, 当选名单, winner, winners, elected]
+    公布单位: [发布, 发布单位, 落款, 单位, issued_by, certified_by]
+    投票: [投票情况, 选票, 轮次, rounds, turnout, voters, ballots]
+    职数: [应选, 应选名额, 应选人数, 应选职数, 名额, seats]
+    候选人: [候选人得票, 候选人名单, 选举结果, 计票结果, 得票情况, 结果, candidates, results, tally, positions, offices, races]
 disclosure:
   category: election
   question: 谁当选了，得了多少票，过半没有？
   layout: election
+  other_formats: [csv]
   called: [选举结果]
   cadence: event
   applies_to: [village, community]

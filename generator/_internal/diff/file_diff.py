@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import field
 from decimal import Decimal
 
@@ -31,6 +31,8 @@ from generator._internal.model.list_commitment import COUNTED_UNITS
 from generator._internal.records.canonical_form import looks_canonical
 from generator._internal.records.commitment_file import read_commitment
 from generator._internal.records.csv_file import saved_table
+from generator._internal.records.document_file import known_values, typed_document
+from generator._internal.records.document_keys import leaves
 from generator._internal.records.full_form import full_form
 from generator._internal.records.record_path import RecordPath
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, format_of
@@ -140,8 +142,8 @@ def _schemas(
 
 
 def _is_of_facts(subject: RecordPath) -> bool:
-    is_list = subject.item is not None and subject.item.is_private
-    return is_list or format_of(subject.path) != "csv"
+    is_told = subject.item is not None and (subject.item.is_private or subject.item.is_document)
+    return is_told or format_of(subject.path) != "csv"
 
 
 def tables_by_part(
@@ -164,8 +166,8 @@ def tables_by_part(
     except TextProblem as problem:
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
     is_list = subject.item is not None and subject.item.is_private
-    if format_of(subject.path) != "csv":
-        return {} if is_list else _document(text, subject.item)
+    if format_of(subject.path) != "csv" or (subject.item is not None and subject.item.is_document):
+        return {} if is_list else _document(text, subject.path, subject.item)
     near_table = EMPTY if near is None or isinstance(near, CompareProblem) else near.get("", EMPTY)
     is_plain = looks_canonical(text, subject.schema)
     table = None if is_plain else respelt_table(content, subject.schema, subject.path)
@@ -217,9 +219,9 @@ def _sums(table: TextTable, schema: TableSchema) -> dict[str, Decimal | str]:
     return sums
 
 
-def _document(text: str, item: DisclosureItem | None) -> dict[str, TextTable] | CompareProblem:
+def _document(text: str, path: str, item: DisclosureItem | None) -> dict[str, TextTable] | CompareProblem:
     """Return a document's head as a table of facts, and each of its lists as a table."""
-    document = read_yaml(text)
+    document = typed_document(text, path, item.schema, item.parts) if item else read_yaml(text)
     if document.problems:
         problem = document.problems[0]
         return CompareProblem(_(WORDING[problem.code].message).format_map(problem.facts), problem.line)
@@ -228,13 +230,16 @@ def _document(text: str, item: DisclosureItem | None) -> dict[str, TextTable] | 
     value: object = document.value
     if not isinstance(value, dict):
         return CompareProblem(_("这份文件不是一份填好的记录"), 1)
+    if item is not None and item.is_document:
+        value = known_values(value, item.schema, item.parts)
     facts: list[Row] = []
     tables: dict[str, TextTable] = {}
     for name, content in value.items():
         if isinstance(content, list) and content and all(isinstance(row, dict) for row in content):
             columns = tuple(dict.fromkeys(key for row in content for key in row))
             if item is not None and name in item.parts:
-                known = (column.name for column in item.parts[name].fields if column.name in columns)
+                wanted = {*columns, *item.parts[name].primary_key}
+                known = (column.name for column in item.parts[name].fields if column.name in wanted)
                 columns = tuple(dict.fromkeys((*known, *columns)))
             tables[name] = table_of(
                 columns, [[_text(row.get(column, "")) for column in columns] for row in content]
@@ -246,18 +251,7 @@ def _document(text: str, item: DisclosureItem | None) -> dict[str, TextTable] | 
 
 def _text(value: object) -> str:
     """Return a document's value as one text, with nested values flattened in order."""
-    return "；".join(_leaves(value))
-
-
-def _leaves(value: object) -> Iterator[str]:
-    if isinstance(value, dict):
-        for key, content in value.items():
-            yield f"{key}：{_text(content)}"
-    elif isinstance(value, list):
-        for content in value:
-            yield _text(content)
-    else:
-        yield str(value)
+    return "；".join(leaves(value))
 
 
 def is_entered(changes: FileChanges) -> bool:

@@ -108,6 +108,8 @@ class ShortForm:
     from_head: Mapping[str, str] = field(default_factory=dict)
     # The list has one row, written or not, whenever this other list has rows.
     implied_by: str = ""
+    # The fields that a form asks for and a file may leave out; pages then do without them.
+    may_lack: tuple[str, ...] = ()
     # Checks do not ask for the list; the page says that it is absent.
     is_optional: bool = False
 

@@ -80,8 +80,9 @@ class Table:
 
     @property
     def unknown_columns(self) -> tuple[str, ...]:
-        """Return the derived columns with an empty cell: once completed, one that nothing gives."""
-        return tuple(f.name for f in self.schema.fields if f.is_derived and "" in self.texts.get(f.name, ()))
+        """Return the columns with a cell that nothing gives: derived ones, and those that a file may lack."""
+        fields = (f for f in self.schema.fields if f.is_derived or f.name in self.schema.short.may_lack)
+        return tuple(f.name for f in fields if "" in self.texts.get(f.name, ()))
 
     @property
     def silent_columns(self) -> tuple[str, ...]:

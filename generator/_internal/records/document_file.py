@@ -1,4 +1,4 @@
-"""Parses a YAML document into a one-row table of its fields, and a table for each of its lists.
+"""Parses a document into a one-row table of its fields, and a table for each of its lists.
 
 The table of fields is the document's "head"; the tables of its lists are its "parts".
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from generator._internal.config.catalogue.describe_field import is_form_comment
 from generator._internal.config.yaml_causes import CHINESE_COLON
@@ -17,11 +18,13 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
-from generator._internal.records.full_form import full_form, names_by_key
+from generator._internal.records.document_keys import keys_of, main_list
+from generator._internal.records.full_form import full_form
+from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 # Message arguments of a YAML problem that hold our own wording, never the file's content.
-_TRANSLATED_ARGUMENTS = ("what", "count", "character")
+_TRANSLATED_ARGUMENTS = ("what", "count", "character", "columns")
 
 
 def read_document(
@@ -31,21 +34,69 @@ def read_document(
     parts: Mapping[str, TableReader],
     parse_yaml: Callable[[str, Container[str]], YamlText] = read_yaml,
 ) -> tuple[Table, dict[str, Table], list[Finding]]:
-    """Return the head (one row), the parts and what is wrong in the YAML document ``content``."""
+    """Return the head (one row), the parts and what is wrong in the document ``content``."""
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
     schemas = {name: reader.schema for name, reader in parts.items()}
     keys = {*parts, *(field.name for schema in (head.schema, *schemas.values()) for field in schema.fields)}
-    typed = parse_yaml(text, keys)
+    typed = typed_document(text, file, head.schema, schemas, lambda text: parse_yaml(text, keys))
     # Most documents are in their full form, and expanding costs as much as reading.
-    if _may_be_full(typed.value, schemas):
+    if (
+        _is_yaml(file)
+        and _may_be_full(typed.value, schemas)
+        and not _has_other_keys(typed.value, head.schema, schemas)
+    ):
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings:
             return table, tables, findings
-    keys.update(*map(names_by_key, (head.schema, *schemas.values())))
-    typed = parse_yaml(text, keys) if typed.problems else typed
+    keys.update(*(keys_of(field, one) for one in (head.schema, *schemas.values()) for field in one.fields))
+    typed = parse_yaml(text, keys) if typed.problems and _is_yaml(file) else typed
     return _read_tables(full_form(typed, head.schema, schemas), file, head, parts, keys)
+
+
+def typed_document(
+    text: str,
+    file: str,
+    head: TableSchema,
+    parts: Mapping[str, TableSchema],
+    parse_yaml: Callable[[str], YamlText] = read_yaml,
+) -> YamlText:
+    """Return the keys and values that a file states, in whichever format its name says."""
+    if _is_yaml(file) or not main_list(parts):
+        return parse_yaml(text)
+    # These readers are slow to load, and few files need them.
+    if format_of(file) == "csv":
+        from generator._internal.records.tally_sheet import tally_document
+
+        return tally_document(text, head, parts)
+    from generator._internal.records.prose.rules_text import rules_document
+
+    return rules_document(text, head, parts)
+
+
+def _is_yaml(file: str) -> bool:
+    return format_of(file) not in ("csv", "md", "txt")
+
+
+def known_values(
+    record: Mapping[str, Any], head: TableSchema, parts: Mapping[str, TableSchema]
+) -> dict[str, Any]:
+    """Return a document in its full form without the keys that its schema lacks."""
+    names = {*parts, *(field.name for field in head.fields)}
+    known = {key: value for key, value in record.items() if key in names}
+    for part, schema in parts.items():
+        if isinstance(rows := known.get(part), list):
+            own = {field.name for field in schema.fields}
+            known[part] = [
+                known_values(row, schema, {}) if isinstance(row, dict) and not row.keys() <= own else row
+                for row in rows
+            ]
+    return known
+
+
+def _has_other_keys(record: object, head: TableSchema, parts: Mapping[str, TableSchema]) -> bool:
+    return isinstance(record, dict) and known_values(record, head, parts) != record
 
 
 def _may_be_full(value: object, parts: Mapping[str, TableSchema]) -> bool:
@@ -74,11 +125,11 @@ def _read_tables(
             findings.append(Finding.of("document-empty", Place(file), fields="、".join([*names, *parts])))
         return Table.empty(head.schema), {}, findings
     record = document.value
-    in_head = (one.schema for one in parts.values() if one.schema.short.in_head)
-    unused = [field.name for schema in in_head for field in schema.fields if field.name not in record]
-    findings += _unknown_keys(
-        record, list(dict.fromkeys((*names, *unused, *parts))), (), document, file, head
-    )
+    schemas = {name: reader.schema for name, reader in parts.items()}
+    if has_others := _has_other_keys(record, head.schema, schemas):
+        from generator._internal.records.extra_keys import key_findings
+
+        findings += key_findings(document, file, head, schemas)
     lines = {name: document.line_of(name) for name in names}
     findings += _non_scalar_findings(record, lines, file)
     cells = ((field, _scalar(record.get(field.name))) for field in head.schema.fields)
@@ -97,7 +148,24 @@ def _read_tables(
         repeated = {column for column, source in reader.schema.short.from_head.items() if source in wrong}
         findings += [finding for finding in found if finding.place.column not in repeated]
     tables = {name: part for name, part in tables.items() if len(part) or not part.schema.is_optional}
-    return replace(table, cell_lines=lines), tables, findings
+    findings = _without_unstated(findings, document, head.schema, schemas)
+    # Only a file that says nothing but its record is offered for download as it is.
+    return (
+        replace(table, cell_lines=lines, written={} if has_others or not _is_yaml(file) else None),
+        tables,
+        findings,
+    )
+
+
+def _without_unstated(
+    findings: list[Finding], document: YamlText, head: TableSchema, parts: Mapping[str, TableSchema]
+) -> list[Finding]:
+    """Return ``findings`` without those on cells that may be left out, or whose key has a slip."""
+    excused = {one.facts["known"] for one in findings if one.code == "key-unknown"}
+    if findings and (document.value.get(main_list(parts)) or excused):
+        # A key that is written and left empty is still asked for.
+        excused.update(name for name in head.short.may_lack if (name,) not in document.lines)
+    return [one for one in findings if one.code != "cell-required" or one.place.column not in excused]
 
 
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
@@ -116,45 +184,15 @@ def _at_key(finding: Finding, lines: Mapping[str, int]) -> Finding:
     return replace(finding, place=replace(place, line=line))
 
 
-def _unknown_keys(
-    record: Mapping[str, object],
-    keys: Sequence[str],
-    path: tuple[str | int, ...],
-    document: YamlText,
-    file: str,
-    reader: TableReader,
-) -> Iterator[Finding]:
-    for key in record:
-        if key in keys:
-            continue
-        cause = _chinese_colon_finding(key, keys, Place(file, document.line_of(*path, key)))
-        if cause is not None:
-            yield cause
-        elif (name := names_by_key(reader.schema).get(key)) is not None:
-            yield Finding.of("yaml-duplicate-key", Place(file, document.line_of(*path, key), key), key=name)
-        else:
-            quoted_key = reader.shown(key)
-            place = Place(file, document.line_of(*path, key), None if reader.hides_values else quoted_key)
-            yield Finding.of("key-unknown", place, key=quoted_key, known="、".join(keys))
-
-
-def _chinese_colon_finding(text: str, keys: Sequence[str], place: Place) -> Finding | None:
-    """Return a finding when a Chinese colon joined a key and its value into one text, else None."""
-    name, colon, _value = text.partition("：")
-    if not colon or name.strip() not in keys:
-        return None
-    return Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
-
-
 def _chinese_colon_findings(
     rows: object, part: str, keys: Sequence[str], document: YamlText, file: str
 ) -> Iterator[Finding]:
     """Yield a finding for each entry of a part whose key has a Chinese colon."""
     for index, row in enumerate(rows if isinstance(rows, list) else ()):
-        if isinstance(row, str):
-            cause = _chinese_colon_finding(row, keys, Place(file, document.line_of(part, index)))
-            if cause is not None:
-                yield cause
+        name, colon, _value = row.partition("：") if isinstance(row, str) else ("", "", "")
+        if colon and name.strip() in keys:
+            place = Place(file, document.line_of(part, index))
+            yield Finding.of("yaml-colon", place, key=name.strip(), what=_(CHINESE_COLON))
 
 
 def _non_scalar_findings(
@@ -185,16 +223,26 @@ def _read_part(
         not_a_table = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
         findings += list(_chinese_colon_findings(value, name, names, document, file)) or [not_a_table]
         return Table.empty(reader.schema)
-    keys, texts = frozenset(names), frozenset((str,))
+    texts = frozenset((str,))
     lines = [document.line_of(name, index) for index in range(len(value))]
     rows = [*value]
     for index, (row, line) in enumerate(zip(value, lines, strict=True)):
-        if not row.keys() <= keys:
-            findings += _unknown_keys(row, names, (name, index), document, file, reader)
         if not texts.issuperset(map(type, row.values())):
             findings += _non_scalar_findings(row, dict.fromkeys(names, line), file)
             rows[index] = {key: _scalar(cell) for key, cell in row.items()}
-    columns = [[row.get(key, "") for row in rows] for key in names]
+    columns: list[list[str] | None] = [[row.get(key, "") for row in rows] for key in names]
+    may_lack = reader.schema.short.may_lack
+    for key in may_lack:
+        if reader.schema.field_named(key).is_optional and not any(row.get(key) for row in rows):
+            columns[names.index(key)] = None
     table, cell_findings = reader.read(columns, lines, file)
-    findings += _unreported(cell_findings, findings)
+    indexes = {line: index for index, line in enumerate(lines)} if cell_findings else {}
+    for one in _unreported(cell_findings, findings):
+        column = one.place.column or ""
+        if (
+            column not in may_lack
+            or (name, indexes.get(one.place.line or 0, 0), column) in document.lines
+            or one.code != "cell-required"
+        ):
+            findings.append(one)
     return table

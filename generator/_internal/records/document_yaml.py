@@ -8,12 +8,12 @@ from __future__ import annotations
 import json
 import re
 from bisect import bisect_right
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 
-from generator._internal.config.yaml_document import read_yaml
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.document_file import known_values, typed_document
 from generator._internal.records.full_form import full_form
 from generator._internal.system.lazy_regex import lazy_regex
 
@@ -64,8 +64,10 @@ def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
     return [rows[number] for number in sorted(rows)]
 
 
-def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentText:
-    """Return the file of a document in the order of its schema, without empty fields."""
+def document_text(
+    item: DisclosureItem, fields: Mapping[str, str], asked: Container[str] = ()
+) -> DocumentText:
+    """Return the file of a document in the order of its schema, without empty fields but those ``asked``."""
     lines: list[str] = []
     starts: list[int] = []
     names: list[str] = []
@@ -76,8 +78,8 @@ def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentTe
         lines.extend(written)
 
     for field in item.schema.fields:
-        if fields.get(field.name):
-            add(field.name, _entry(field.name, fields[field.name], ""))
+        if fields.get(field.name) or field.name in asked:
+            add(field.name, _entry(field.name, fields.get(field.name, ""), ""))
     for part, schema in item.parts.items():
         rows = rows_of(fields, part)
         if rows:
@@ -85,8 +87,8 @@ def document_text(item: DisclosureItem, fields: Mapping[str, str]) -> DocumentTe
         for number, row in enumerate(rows):
             first = "  - "
             for column in schema.fields:
-                if row.get(column.name):
-                    entry = _entry(column.name, row[column.name], "    ")
+                if row.get(column.name) or (column.name in asked and column.is_required):
+                    entry = _entry(column.name, row.get(column.name, ""), "    ")
                     add(field_name(part, number, column.name), [first + entry[0][4:], *entry[1:]])
                     first = "    "
     text = "\n".join(lines) + "\n" if lines else "{}\n"
@@ -109,13 +111,18 @@ def tidy_text(text: str) -> str:
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip("\n")
 
 
-def fields_of(item: DisclosureItem, content: bytes) -> dict[str, str]:
-    """Return the fields of a document that exists; {} for one that cannot be read."""
+def fields_of(item: DisclosureItem, content: bytes, file: str = "") -> dict[str, str]:
+    """Return the fields of a document that exists; {} for one that cannot be read.
+
+    Without the name of its ``file`` it is YAML.
+    """
     text = decode_csv(content, "")
     if not isinstance(text, str):
         return {}
-    record = full_form(read_yaml(text), item.schema, item.parts).value
-    return dict(_fields(item, record)) if isinstance(record, dict) else {}
+    record = full_form(typed_document(text, file, item.schema, item.parts), item.schema, item.parts).value
+    return (
+        dict(_fields(item, known_values(record, item.schema, item.parts))) if isinstance(record, dict) else {}
+    )
 
 
 def _fields(item: DisclosureItem, record: Mapping[str, object]) -> Iterator[tuple[str, str]]:

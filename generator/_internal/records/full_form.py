@@ -5,162 +5,159 @@ What has no single reading stays as it was written, for the reader to report.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import Any
 
-from generator._internal.config.yaml_result import Lines, YamlText
-from generator._internal.formats.cells.article_numbers import article_number
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
+from generator._internal.formats.cells.article_numbers import is_article
+from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import TableSchema
-from generator._internal.records.document_values import canonical_value
+from generator._internal.records.document_keys import Row, field_for, main_list, names_list, role_for, row_of
+from generator._internal.records.list_entries import ListEntries, ShapeError, caption_cell, holds_votes
 from generator._internal.records.typed_articles import number_articles, take_chapters
 
-_Path = tuple[str | int, ...]
-_EMPTY: tuple[object, ...] = ("", [], {})
+_Parts = Mapping[str, TableSchema]
+_Lists = dict[str, list[Row]]
 
 
-class _Row(NamedTuple):
-    """The head, or an entry of a list: its values and their lines by key, and its own line."""
-
-    cells: dict[str, Any]
-    lines: dict[str, int]
-    line: int
-
-
-def full_form(document: YamlText, head: TableSchema, parts: Mapping[str, TableSchema]) -> YamlText:
+def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     """Return ``document`` with the schema's keys and spellings, and the lines of the file as typed."""
     if not isinstance(document.value, dict):
         return document
-    rest, lists = dict(document.value), {}
-    for name, schema in parts.items():
-        # 应选名额 is a field if it holds one value, and a list if it holds several.
-        others = (key for key in head.short.keys.get(name, ()) if not isinstance(rest.get(key, ""), str))
-        key = name if name in rest else next(others, name)
-        rows = _entries(document, (key,), rest[key], schema) if rest.get(key) else []
-        if rows is not None:
-            rest.pop(key, None)
-            take_chapters([row.cells for row in rows if row.cells], schema)
+    rest, main, doubts = dict(document.value), main_list(parts), list(document.doubts)
+    lists: _Lists = {}
+    for name in sorted(parts, key=lambda name: name != main):
+        entries = ListEntries(document, head, parts[name])
+        with suppress(ShapeError):
+            rows = _take_list(rest, name, entries, head, parts)
+            take_chapters([row.cells for row in rows if row.cells], parts[name])
             lists[name] = [row for row in rows if row.cells]
-    top = _row(rest, {key: document.line_of(key) for key in rest}, 1, head)
+        doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
+    top = _head(rest, document, head, parts)
+    unwritten = [name for name, rows in lists.items() if not rows]
+    for name in unwritten:
+        lists[name] += _take_from_head(top, head, parts[name]) if parts[name].short.in_head else ()
+    _fill_defaults(lists, parts)
+    for name in unwritten:
+        for row in lists.get(parts[name].short.implied_by, ()):
+            _row_about(row, lists[name], parts[name])
+    if lists.get(main) and parts[main].name_of("votes"):
+        doubts += _spread(top, lists, head, parts)
+    lists = {name: lists[name] for name in parts if lists.get(name)}
     for name, rows in lists.items():
-        if not rows and parts[name].short.in_head:
-            rows.extend(_take_from_head(top, head, parts[name]))
-        if not rows and lists.get(parts[name].short.implied_by):
-            rows.append(_Row({}, {}, 1))
-    for name, rows in lists.items():
-        if rows:
-            _fill(rows, parts[name], top, lists)
-            number_articles([row.cells for row in rows], parts[name])
-    values = {name: [row.cells for row in rows] for name, rows in lists.items() if rows}
-    return replace(document, value=top.cells | values, lines=document.lines | _lines(top, lists))
+        _share_with_head(rows, parts[name], top)
+        number_articles([row.cells for row in rows], parts[name])
+    values = {name: [row.cells for row in rows] for name, rows in lists.items()}
+    lines = document.lines | _lines(top, lists)
+    return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
 
 
-def names_by_key(schema: TableSchema) -> dict[str, str]:
-    """Return the name of the field that each accepted key stands for."""
-    aliases = {
-        key: field.name
-        for field in schema.fields
-        for key in (*field.aliases, *schema.short.keys.get(field.name, ()))
-    }
-    return aliases | {field.name: field.name for field in schema.fields}
-
-
-def _row(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema: TableSchema) -> _Row:
-    """Return the filled cells under the names of their fields; a second key for a field stays as it is."""
-    fields = {field.name: field for field in schema.fields}
-    row = _Row({}, {}, line)
-    for key, value in written.items():
-        name = key if key in fields else names_by_key(schema).get(normalise_label(key), key)
-        if name in row.cells or written.get(name):
-            name = key
-        row.lines[name] = lines.get(key, line)
-        if name not in fields or not isinstance(value, str):
-            row.cells[name] = value
-        elif value:
-            row.cells[name] = canonical_value(value, fields[name])
-    return row
-
-
-def _entries(document: YamlText, at: _Path, value: Any, schema: TableSchema) -> list[_Row] | None:
-    """Return the rows of the list ``value``; None if it has another shape."""
-    names = names_by_key(schema)
-    if isinstance(value, str):
-        return None
-    entries: Iterable[tuple[_Path, Any]] = (
-        [(at, value)] if isinstance(value, dict) else (((*at, n), one) for n, one in enumerate(value))
+def _take_list(
+    rest: dict[str, Any], name: str, entries: ListEntries, head: TableSchema, parts: _Parts
+) -> list[Row]:
+    """Return the rows of a list, and remove its keys from ``rest``; raises ShapeError."""
+    schema, is_main = parts[name], name == main_list(parts)
+    is_prose = is_main and schema.name_of("chapter")
+    # 应选名额 is a field if it holds one value, and a list if it holds several.
+    others = (
+        key for key in rest if (is_prose or not isinstance(rest[key], str)) and names_list(key, name, head)
     )
-    rows: list[_Row] = []
-    text = schema.name_of("text")
-    for path, entry in entries:
-        line = document.line_of(*path)
-        if chapters := _chapters(entry, schema):
-            for key, heading in chapters.items():
-                if (articles := _entries(document, (*path, key), entry[key], schema)) is None:
-                    return None
-                rows += (_Row({schema.name_of("chapter") or "": heading}, {}, line), *articles)
-        elif isinstance(entry, dict):
-            lines = {name: document.line_of(*path, name) for name in entry}
-            pair = _pair(entry, schema) if names.keys().isdisjoint(entry) else None
-            if pair is None:
-                rows.append(_row(entry, lines, line, schema))
-            else:
-                rows += (
-                    _row({pair[0]: name, pair[1]: entry[name]}, {}, lines[name], schema) for name in entry
-                )
-        elif text and isinstance(entry, str) and entry.partition("：")[0].strip() not in names:
-            rows.append(_row({text: entry}, {}, line, schema))
-        elif entry not in _EMPTY:
-            return None
+    keys = [name] if name in rest else list(others)[:1]
+    if is_prose and not keys:
+        groups = [key for key in rest if is_article(key)]
+    else:
+        groups = [key for key in rest if is_main and key not in keys and holds_votes(rest[key], schema)]
+        # Beside the list itself, only a further round belongs to it.
+        groups = [key for key in groups if not keys or schema.name_of("round") in caption_cell(key, schema)]
+    rows = [row for key in keys if rest[key] for row in entries.rows((key,), rest[key])]
+    if groups:
+        rows += entries.rows((), {key: rest[key] for key in groups})
+        rows = [row._replace(cells={**schema.short.defaults, **row.cells}) for row in rows]
+    for key in (*keys, *groups):
+        del rest[key]
     return rows
 
 
-def _chapters(entry: object, schema: TableSchema) -> dict[str, str]:
-    """Return the headings of an entry that holds articles, by the keys under which these stand."""
-    if not isinstance(entry, dict) or not (chapter := schema.name_of("chapter")):
-        return {}
-    names = names_by_key(schema)
-    lists = [key for key, value in entry.items() if not isinstance(value, str)]
-    others = [key for key in entry if key not in lists]
-    if not others and not any(key in names or article_number(key) for key in lists):
-        return {key: key for key in lists}
-    fields = {names.get(key) for key in others}
-    is_heading = len(lists) == 1 and fields - {schema.name_of("lead")} == {chapter}
-    return {lists[0]: " ".join(entry[key] for key in others)} if is_heading else {}
+def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, parts: _Parts) -> Row:
+    """Return the head. A word from the closed list of a row that may stand in it is left for that row."""
+    lines = {key: document.line_of(key) for key in written}
+    listed = {
+        key: value
+        for schema in parts.values()
+        for key, value in (written.items() if schema.short.in_head else ())
+        if (field := field_for(key, schema)) and listed_word(str(value), field)
+    }
+    top = row_of({key: value for key, value in written.items() if key not in listed}, lines, 1, head)
+    return Row(top.cells | listed, lines | top.lines, 1)
 
 
-def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | None:
-    """Return the two fields that a key and its value fill, as in 主任: 1 and 第一条: 爱护公物."""
-    number, text = schema.name_of("number"), schema.name_of("text")
-    if number and text and all(map(article_number, entry)):
-        return number, text
-    names = tuple(field.name for field in schema.fields if field.name not in schema.short.defaults)
-    return names if len(names) == 2 and names[0] in schema.primary_key else None
-
-
-def _take_from_head(top: _Row, head: TableSchema, schema: TableSchema) -> Iterator[_Row]:
+def _take_from_head(top: Row, head: TableSchema, schema: TableSchema) -> Iterator[Row]:
     """Yield the row of a list whose fields stand in the head, and remove them there."""
-    known = names_by_key(schema).keys() - {field.name for field in head.fields}
-    cells = {key: top.cells.pop(key) for key in list(top.cells) if normalise_label(key) in known}
+    own = {field.name for field in head.fields}
+    cells = {key: top.cells.pop(key) for key in list(top.cells) if key not in own and field_for(key, schema)}
     if any(cells.values()):
-        yield _row(cells, top.lines, min(top.lines[key] for key in cells), schema)
+        yield row_of(cells, top.lines, min(top.lines[key] for key in cells), schema)
 
 
-def _fill(rows: list[_Row], schema: TableSchema, top: _Row, lists: Mapping[str, list[_Row]]) -> None:
-    """Fill the cells that go without saying; once a document has a second round, none does."""
-    given = dict(schema.short.defaults)
-    for name, usual in given.items():
-        if any(row.cells.get(name, usual) != usual for others in lists.values() for row in others):
-            return
-    for name, source in schema.short.from_head.items() if len(rows) == 1 else ():
-        if name not in rows[0].cells:
-            given[name] = top.cells.get(source, "")
-    for row in rows:
-        for name, value in given.items():
-            row.cells.setdefault(name, value)
+def _fill_defaults(lists: _Lists, parts: _Parts) -> None:
+    """Fill in the round. Of several, a list that names none is about the first; candidates must say."""
+    for part, rows in lists.items():
+        for name, usual in parts[part].short.defaults.items():
+            named = [row.cells[name] for others in lists.values() for row in others if name in row.cells]
+            is_silent = part != main_list(parts) and not any(name in row.cells for row in rows)
+            if is_silent or all(word == usual for word in named):
+                for row in rows:
+                    row.cells.setdefault(name, named[0] if named and usual not in named else usual)
 
 
-def _lines(top: _Row, lists: Mapping[str, list[_Row]]) -> Lines:
+def _row_about(row: Row, rows: list[Row], schema: TableSchema) -> Row | None:
+    """Return the one of ``rows`` whose key ``row`` has, added if need be; None if it lacks that key."""
+    key = {name: row.cells.get(name) for name in schema.primary_key}
+    if not all(key.values()):
+        return None
+    found = next((one for one in rows if key.items() <= one.cells.items()), None)
+    if found is None:
+        rows.append(found := Row(key, {}, row.line if rows else 1))
+    return found
+
+
+def _spread(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+    """Move what candidates' rows say of their round, post or election there, unless they disagree."""
+    main = main_list(parts)
+    schema, varied = parts[main], []
+    owners = [name for name in lists if name != main and parts[name].short.defaults]
+    posts = [top.cells.pop(key) for key in list(top.cells) if role_for(key, schema) == "post"]
+    for row in lists[main]:
+        if posts:
+            row.cells.setdefault(schema.name_of("post") or "", posts[0])
+        for key in [key for key, cell in row.cells.items() if cell and not field_for(key, schema)]:
+            part = next((name for name in owners if field_for(key, parts[name])), "")
+            about = _row_about(row, lists[part], parts[part]) if part else None
+            if about is None and not field_for(key, head):
+                continue
+            moved = row_of({key: row.cells.pop(key)}, row.lines, row.line, parts[part] if about else head)
+            about = about or top
+            for name, cell in moved.cells.items():
+                about.lines.setdefault(name, moved.lines[name])
+                if about.cells.setdefault(name, cell) != cell:
+                    varied.append((about, name, row.line))
+    for about, name, line in varied:
+        if about.cells.pop(name, None):
+            yield YamlProblem("value-varies", line, {"key": name})
+
+
+def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:
+    """Give the first round the day of the election, or the election that of its first round."""
+    firsts = [row for row in rows if len(rows) == 1 or schema.short.defaults.items() <= row.cells.items()]
+    for name, source in schema.short.from_head.items() if len(firsts) == 1 else ():
+        if cell := top.cells.get(source) or firsts[0].cells.get(name):
+            firsts[0].cells.setdefault(name, cell)
+            top.cells.setdefault(source, cell)
+
+
+def _lines(top: Row, lists: Mapping[str, list[Row]]) -> Lines:
     lines: Lines = {(key,): line for key, line in top.lines.items()}
     for name, rows in lists.items():
         for index, row in enumerate(rows):

@@ -41,6 +41,13 @@ def by_role(table: Table) -> list[tuple[Row, int]]:
     ]
 
 
+def dated_rows(resource: Resource, part: str) -> list[tuple[Row, int]]:
+    """Return ``by_role`` of a part. ``day`` is a row's own date or None; the law of ``date`` applies."""
+    usual = head_of(resource).get("date") or resource.period.start
+    rows = by_role(resource.parts[part])
+    return [(row | {"day": row.get("date"), "date": row.get("date") or usual}, line) for row, line in rows]
+
+
 def role_names(table: Table) -> dict[str, str]:
     """Return the name of the column that plays each role."""
     return {field.role: field.name for field in table.schema.fields if field.role}
@@ -211,7 +218,11 @@ def _vote_findings(resource: Resource, check: Ballots) -> Iterator[Finding]:
     for row, line in by_role(results):
         if ceiling := ceilings.get(row["round"]):
             yield from _candidate_vote_findings(resource, results, row, line, ceiling)
+    stated = dict(seats)
     for race, entries in races_of(results).items():
+        # A round that states no seats fills at most those of the post.
+        if all(name != race[0] for name, _post in stated):
+            seats.update((race, count) for (_name, post), count in stated.items() if post == race[1])
         lacks_seats = race not in seats and not resource.parts[check.seats].is_left_out
         if lacks_seats or race[0] not in ceilings:
             place = Place(resource.path, entries[0][1], role_names(results)["votes"])
@@ -229,7 +240,7 @@ def seat_findings(
 ) -> Iterator[Finding]:
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     names, rounds = role_names(resource.parts[check.results]), resource.parts[check.rounds]
-    post, line = "、".join(dict.fromkeys(row["post"] for row, _line in entries)), entries[0][1]
+    post, line = "、".join(dict.fromkeys(row["post"] or "" for row, _line in entries)), entries[0][1]
     place = Place(resource.path, line, names["votes"])
     for count, _count_line in by_role(rounds):
         votes = sum(row["votes"] for row, _line in entries if row["round"] == count["round"])

@@ -16,6 +16,7 @@ from generator._internal.checks.elections.ballots import (
     Race,
     VoteCheck,
     by_role,
+    dated_rows,
     head_of,
     races_of,
     role_names,
@@ -72,7 +73,7 @@ class Contest(VoteCheck):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield warnings where the record does not show that candidates and winners are lawful."""
         resource, context = rows.resource, rows.context
-        rounds = by_role(resource.parts[self.rounds])
+        rounds = dated_rows(resource, self.rounds)
         if not rounds:
             return
         day = rounds[0][0]["date"]
@@ -129,7 +130,7 @@ def _ranking_findings(
     """Check that winners have the most votes, and that a candidate tied with the last winner runs again."""
     race, entries, day, runs_again = inputs
     won = [row["votes"] for row, _line in entries if row["outcome"] == check.elected]
-    if not won:
+    if not won or race[1] is None:
         return
     for row, line in entries:
         if row["outcome"] == check.elected or row["votes"] < min(won):
@@ -185,7 +186,7 @@ def _runoff(
 def _runoff_in_time(
     resource: Resource, check: Contest, context: CheckContext, rounds: RoleRows
 ) -> Iterator[Finding]:
-    start = next((row["date"] for row, _line in rounds if row["round"] == check.first), None)
+    start = next((row["day"] for row, _line in rounds if row["round"] == check.first), None)
     for row, line in rounds:
         if start is None or row["round"] == check.first:
             continue
@@ -246,7 +247,7 @@ def procedure_findings(
                     yield Finding.of("forbidden", place, value=value, basis=cited(article.citation))
     announced = head.get("told")
     voted = [row["date"] for row, _line in rounds if announced is not None and row["date"] <= announced]
-    if voted and max(voted) < announced:
+    if voted and max(voted) < announced and all(row["day"] for row, _line in rounds):
         for article in in_force(context, "result", resource, max(voted)):
             place = Place(resource.path, resource.table.line_of(0, names["told"]), names["told"])
             message_args = {"voted": max(voted), "told": announced, "basis": cited(article.citation)}

@@ -17,6 +17,7 @@ from generator._internal.checks.elections.ballots import (
     Row,
     VoteCheck,
     by_role,
+    dated_rows,
     head_of,
     role_names,
 )
@@ -87,7 +88,7 @@ def _turnout(resource: Resource, check: Majority, context: CheckContext) -> Iter
     """Check the first of 两个过半: enough registered voters voted."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
     rounds = resource.parts[check.rounds]
-    for row, line in by_role(rounds):
+    for row, line in dated_rows(resource, check.rounds):
         if mode is None or row["round"] != check.first or None in (row["voted"], row["registered"]):
             continue
         for article in context.statutes.in_force(mode.turnout, row["date"]):
@@ -104,7 +105,7 @@ def _turnout(resource: Resource, check: Majority, context: CheckContext) -> Iter
 def _winners(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:
     """Check the second of 两个过半: a winner's share of the voters, or in a runoff of the ballots cast."""
     mode = mode_of(resource.village.kind, head_of(resource).get("mode"))
-    counts = {row["round"]: row for row, _line in by_role(resource.parts[check.rounds])}
+    counts = {row["round"]: row for row, _line in dated_rows(resource, check.rounds)}
     results = resource.parts[check.results]
     for row, line in by_role(results):
         count = counts.get(row["round"])
@@ -135,10 +136,13 @@ def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Ite
             if row["members"] is not None and votes_cast > row["members"]:
                 stated = " ＋ ".join(names[role] for role in ("yes", "no", "abstained") if row[role])
                 counts = {"less_count": votes_cast, "more": names["members"], "more_count": row["members"]}
-                yield Finding.of("ballots-exceed", place, round=row["body"], less=stated, **counts)
+                yield Finding.of(
+                    "ballots-exceed", place, round=row["body"] or check.votes, less=stated, **counts
+                )
         elif votes_cast > row["present"] or (None not in answers and votes_cast != row["present"]):
             yield Finding.of("votes-split", place, sum=votes_cast, present=row["present"])
-        body = BODIES[row["body"]]
+        if (body := BODIES.get(row["body"])) is None:
+            continue
         yield from _attendance(resource, check, context, (votes, row, line))
         yield from _agreement(resource, body, context, (votes, row, line))
         yield from _size(resource, body, context, (votes, row, line))

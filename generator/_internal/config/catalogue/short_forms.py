@@ -19,6 +19,7 @@ def load_short_form(section: Section) -> ShortForm:
         ask=section.texts("ask"),
         keys={name: keys.texts(name) for name in keys.names()},
         defaults={name: defaults.text(name) for name in defaults.names()},
+        may_lack=section.texts("may_lack"),
         in_head=section.flag("in_head"),
         from_head={name: from_head.text(name) for name in from_head.names()},
         implied_by=section.text("implied_by", ""),
@@ -52,7 +53,7 @@ def require_short_names(item: DisclosureItem, section: Section) -> None:
 
     for part, schema in {"": item.schema, **item.parts}.items():
         form, own = schema.short, [field.name for field in schema.fields]
-        require((*form.ask, *form.defaults, *form.from_head), own, part)
+        require((*form.ask, *form.may_lack, *form.defaults, *form.from_head), own, part)
         require(form.keys, own if part else [*own, *item.parts], part)
         require(form.from_head.values(), [field.name for field in item.schema.fields], part)
         require([form.implied_by], item.parts, part)

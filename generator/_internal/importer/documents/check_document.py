@@ -57,7 +57,10 @@ class DocumentDraft:
 
 def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, county: County) -> ImportReport:
     """Return the import report of a draft; the ``cell`` of each finding names a form field."""
-    document = document_text(draft.item, draft.fields)
+    # Where the clerk can be asked, she is: the file's name, for one, comes from the day.
+    forms = (schema.short for schema in (draft.item.schema, *draft.item.parts.values()))
+    asked = {name for form in forms for name in form.may_lack if name in form.ask}
+    document = document_text(draft.item, draft.fields, asked)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     target = _target(table, document, config)
     office_phones = public_phone_numbers(draft.village, county.townships, config)

@@ -515,7 +515,13 @@ RECORDS: dict[str, Wording] = {
     "key-unknown": Wording(
         N_("不认识「{key}」"),
         N_("请检查是否写错；可以写的有：{known}"),
-        example="election/2026-02-08.yaml 第 8 行「席位」 | key=席位 | known=轮次、职务、应选",
+        example="election/2026-02-08.yaml 第 8 行「应先」 | key=应先 | known=应选",
+    ),
+    "value-varies": Wording(
+        N_("看不出这一轮的「{key}」是多少，这一项不上网站"),
+        N_("请把它写成一列，同一轮的各行写同一个数"),
+        "warning",
+        example="election/2026-02-09.csv 第 3 行 | key=有效票",
     ),
     "value-shape": Wording(
         N_("这里应当只写一个值"),

@@ -14,6 +14,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, file_name
 from generator._internal.model.table import Table
 from generator._internal.records.commitment_file import commitment_bytes
+from generator._internal.records.document_yaml import document_text, field_name
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 from generator._internal.site.downloads.list_totals import SCHEMA, totals_csv
@@ -96,7 +97,8 @@ def download_link(
         return None
     if resource.item.is_private:
         return _("下载合计（CSV）"), published.download
-    return _("下载表格（CSV）") if is_rows else _("下载原文件"), published.download
+    document = _("下载原文件") if resource.table.written is None else _("下载记录（YAML）")
+    return _("下载表格（CSV）") if is_rows else document, published.download
 
 
 def _publish_list(resource: Resource, folder: str, name: str, closed_totals: Totals | None) -> ResourceFiles:
@@ -123,12 +125,23 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
         title = f"{resource.title} {table.schema.title or part}".strip()
         files.append(file)
         entries.append(_entry(resource.item, part_name, file, title, table, number))
-    original = _file_with_digest(f"{folder}{name}.yaml", resource.committed or b"")
+    original = _file_with_digest(f"{folder}{name}.yaml", _document_bytes(resource))
     if original.content:
         files.append(original)
     return ResourceFiles(
         tuple(files), tuple(entries), original.path if original.content else "", original.sha256
     )
+
+
+def _document_bytes(resource: Resource) -> bytes:
+    """Return a document's own file, or what is shown of it if that has other keys or is no YAML."""
+    if resource.table.written is None:
+        return resource.committed or b""
+    fields = {name: cells[0] for name, cells in resource.table.texts.items()}
+    for part, table in resource.parts.items():
+        for name, cells in table.texts.items():
+            fields |= {field_name(part, row, name): cell for row, cell in enumerate(cells)}
+    return document_text(resource.item, fields).content
 
 
 def _file_with_digest(path: str, content: bytes) -> File:
@@ -158,7 +171,7 @@ def _entry(
     if table.unknown_columns:
         descriptor = json.loads(schema_json)
         for field in descriptor["fields"]:
-            if field["name"] in table.unknown_columns:
+            if field["name"] in (*table.unknown_columns, *table.schema.short.may_lack):
                 field.get("constraints", {}).pop("required", None)
         schema_json = schema_text(descriptor)
     return PackageEntry(

@@ -83,7 +83,9 @@ def outcome_of(vote: Vote) -> str:
         (_("罢免{post}通过") if row["has_won"] else _("罢免{post}未通过")).format(post=post_name(row["post"]))
         for row in vote.recalls
     ]
-    if vote.candidates:
+    if not vote.is_decided:
+        said.append(_("得票已公布"))
+    elif vote.candidates:
         count = len(winners_of(vote).holders)
         said.append(_("{count}人当选").format(count=count) if count else _("没有人当选"))
     return _("，").join(said) or _("得票还没有登记")
@@ -93,7 +95,11 @@ def occasion_of(team: Team) -> str:
     """Return the words that date a team."""
     last = team.votes[-1]
     if len(team.votes) > 1 and team.holders:
-        return _("本届先后当选") if team.is_overfull else _("截至{day}在任").format(day=day(last.day))
+        return (
+            _("本届先后当选")
+            if team.is_overfull or not last.is_dated
+            else _("截至{day}在任").format(day=day(last.day))
+        )
     return _("，").join((_dated_kind(last), outcome_of(last)))
 
 
@@ -134,7 +140,7 @@ def standing_of(village_data: VillageData, team: Team) -> list[str]:
     said = [
         _("{post}空缺{count}人").format(post=post_name(post), count=count).strip()
         for post, count in lacking.items()
-        if count > 0 and first.candidates
+        if count > 0 and first.candidates and first.is_decided
     ]
     return [*said, _term(village_data, team)] if team.holders and team.term_end else said
 
@@ -185,7 +191,9 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
 def _counts(vote: Vote) -> Iterator[tuple[str, str, list[str]]]:
     """Yield name, question and clauses of the answers on who won no round, turnout and spoilt ballots."""
     won = {row["candidate"] for row in winners_of(vote).holders}
-    lost = _("、").join(dict.fromkeys(r["candidate"] for r in vote.candidates if r["candidate"] not in won))
+    lost = _("、").join(
+        dict.fromkeys(r["candidate"] for r in vote.candidates if r["outcome"] and r["candidate"] not in won)
+    )
     sentence = _("{vote}，未当选的是{names}").format(vote=_dated_kind(vote), names=lost)
     yield "lost", _("谁没选上？"), [sentence] if lost else []
     rates, spoilt = [], []
@@ -200,7 +208,7 @@ def _counts(vote: Vote) -> Iterator[tuple[str, str, list[str]]]:
 
 
 def _round(row: Row) -> str:
-    return _on(day(row["date"]), row["round"])
+    return _on(day(row["day"]) if row["day"] else "", row["round"])
 
 
 def _tallies(team: Team) -> Iterator[str]:
@@ -231,7 +239,7 @@ def _term(village_data: VillageData, team: Team) -> str:
 
 def _dated_kind(vote: Vote) -> str:
     """Return when a vote was, and of which kind; rounds on several days are dated by the year."""
-    is_one_day = len({row["date"] for row in vote.rounds}) < 2
+    is_one_day = vote.is_dated and len({row["date"] for row in vote.rounds}) < 2
     when = day(vote.day) if is_one_day else _("{year}年").format(year=vote.resource.period.start.year)
     kind = None if vote.recalls else vote.head.get("kind")
     return _on(when, kind) if kind else _("{day}投票").format(day=when)

@@ -85,7 +85,7 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
     if vote is None:
         return None
     offices = [
-        (post_name(post), vote.seats.get(post, 0), list(_races(law, vote, post)), "")
+        (post_name(post) or _("得票"), vote.seats.get(post, 0), list(_races(law, vote, post)), "")
         for post in dict.fromkeys(row["post"] for row in vote.candidates)
     ]
     return ElectionView(
@@ -120,7 +120,8 @@ def _races(law: Statutes, vote: Vote, post: str) -> Iterator[Race]:
     for count in rounds:
         rows = (row for row in own if row["round"] == count["round"])
         bars = [
-            (row["candidate"], row["votes"], translate_term(row["outcome"]), row["has_won"]) for row in rows
+            (row["candidate"], row["votes"], translate_term(row["outcome"] or ""), row["has_won"])
+            for row in rows
         ]
         title = _("{when}{event}").format(when=_day(vote, count), event=translate_term(count["round"]))
         keys = () if mode is None else mode.elected if count["is_first"] else mode.again
@@ -170,7 +171,7 @@ def _turnout(vote: Vote) -> list[list[str]]:
         if any(row.get(role) is not None for row in counts)
     ]
     heads = [_day(vote, row) for row in counts]
-    if len(set(heads)) < len(heads):
+    if len(set(heads)) < len(heads) or "" in heads:
         heads = [row.get("candidate") or translate_term(row["round"]) for row in counts]
     return [heads, *rows] if rows else []
 
@@ -188,8 +189,8 @@ def _quorum(law: Statutes, vote: Vote) -> Iterator[str]:
                 if is_reached
                 else _("{day}的投票人数要{share}，记录未显示达到。")
             )
-            yield text.format(day=_day(vote, row), share=share_words(article))
+            yield text.format(day=_day(vote, row) or translate_term(row["round"]), share=share_words(article))
 
 
 def _day(vote: Vote, count: Row) -> str:
-    return day_beside(count["date"], vote.resource.period.start.year)
+    return day_beside(count["day"], vote.resource.period.start.year) if count["day"] else ""

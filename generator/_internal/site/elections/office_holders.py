@@ -7,7 +7,7 @@ from datetime import date
 from typing import NamedTuple
 
 from generator._internal.checks.books.citations import split_cell
-from generator._internal.checks.elections.ballots import Ballots, Row, by_role, head_of
+from generator._internal.checks.elections.ballots import Ballots, Row, dated_rows, head_of
 from generator._internal.checks.elections.candidates import Contest
 from generator._internal.checks.elections.majorities import Majority
 from generator._internal.checks.elections.quorum import BY_ELECTION, EVERYBODY
@@ -35,6 +35,19 @@ class Vote(NamedTuple):
         is_first = any(row["is_first"] for row in self.rounds)
         return (
             bool(self.candidates) and is_first and self.head.get("kind") != BY_ELECTION and not self.recalls
+        )
+
+    @property
+    def is_dated(self) -> bool:
+        """Return whether ``day`` is stated, by every round or else by the name of the file."""
+        is_named = len(self.rounds) == 1 and self.resource.period.kind == "day"
+        return is_named or all(row["day"] for row in self.rounds)
+
+    @property
+    def is_decided(self) -> bool:
+        """Return whether the record says who won, or that nobody did."""
+        return any(row["has_won"] for row in self.candidates) or all(
+            row["outcome"] for row in self.candidates
         )
 
     @property
@@ -80,13 +93,13 @@ def vote_of(village_data: VillageData, resource: Resource) -> Vote | None:
     contest, majority, recall = item.check(Contest), item.check(Majority), item.check(Recall)
 
     def rows(part: str) -> list[Row]:
-        own = (row for row, _line in by_role(resource.parts[part]))
+        own = (row | {"post": row.get("post") or ""} for row, _line in dated_rows(resource, part))
         return [row | {"post": HEAD} if contest and row.get("post") in contest.single else row for row in own]
 
     head, rounds = head_of(resource), rows(ballots.rounds)
     first_day = head.get("date") or resource.period.start
     for row in rounds:
-        row.update(date=row.get("date") or first_day, is_first=not majority or row["round"] == majority.first)
+        row.update(is_first=not majority or row["round"] == majority.first)
     rounds.sort(key=lambda row: (row["date"], not row["is_first"]))
     # A later round fills seats, and adds none.
     seats: dict[str, int] = {}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import NamedTuple
 
-from generator._internal.formats.cells.article_numbers import usual_label
+from generator._internal.formats.cells.article_numbers import UNNUMBERED, usual_label
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.parts.html_tables import paragraphs
@@ -61,7 +61,7 @@ def read_articles(table: Table) -> tuple[Article, ...]:
     for position, record in enumerate(table.records(), 1):
         number, label, title, text, heading, former = (str(record.get(name) or "") for name in names)
         count = int(number) if number.isdecimal() else position
-        label = label or (usual_label(count) if number.isdecimal() else number)
+        label = "" if label == UNNUMBERED else label or (usual_label(count) if number.isdecimal() else number)
         opens = paragraphs(heading) if heading != chapter else ()
         chapter = heading or chapter
         cited = " ".join((*paragraphs(chapter), label))
@@ -69,5 +69,6 @@ def read_articles(table: Table) -> tuple[Article, ...]:
         articles.append(
             Article(count, f"a{position}", label, cited, title, paragraphs(text), opens, chapter, former)
         )
-    is_unique = len({one.label for one in articles}) == len(articles)
-    return tuple(one._replace(cited=one.label) if is_unique else one for one in articles)
+    labels = [one.label for one in articles if one.label]
+    is_unique = len(set(labels)) == len(labels)
+    return tuple(one._replace(cited=one.label) if is_unique and one.label else one for one in articles)

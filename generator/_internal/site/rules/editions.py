@@ -85,8 +85,9 @@ def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
     else:
         is_sure = not edition.is_coming and not any(one.is_held_back for one in edition.later)
         question = _("现行{rules}").format(rules=rules) if is_sure else rules
-        wording = _("现行{rules}是{edition}，{since}。") if is_sure else _("{rules}{edition}，{since}。")
-        sentence = wording.format(rules=rules, edition=_sized(edition), since=_since(resource))
+        wording = _("现行{rules}是{edition}。") if is_sure else _("{rules}{edition}。")
+        facts = _("，").join(filter(None, (_sized(edition), _since(resource))))
+        sentence = wording.format(rules=rules, edition=facts)
     return Answer(
         item=item.name,
         name=_LEAD,
@@ -111,17 +112,19 @@ def _has_begun(village_data: VillageData, resource: Resource) -> bool:
 
 
 def _sized(edition: Edition) -> str:
-    name, count = edition_name(edition.resource), len(edition.articles)
+    name, count = edition_name(edition.resource), sum(bool(one.label) for one in edition.articles)
     return _("{edition}，共{count}条").format(edition=name, count=count) if count else name
 
 
 def _since(resource: Resource) -> str:
     start = stated_start(resource)
+    if not start and not head_cell(resource, "date"):
+        return ""
     return (_("{day}起施行") if start else _("{day}通过")).format(day=day(start or day_of(resource)))
 
 
 def _remarks(village_data: VillageData, edition: Edition) -> Iterator[str]:
     yield from change_remarks(village_data, edition.resource)
     for later in edition.later:
-        state = _("待更正") if later.is_held_back else _since(later)
+        state = _("待更正") if later.is_held_back else _since(later) or _("尚未施行")
         yield _("另有{edition}，{state}。").format(edition=edition_name(later), state=state)

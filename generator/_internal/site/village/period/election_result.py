@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator._internal.checks.elections.ballots import Ballots, by_role, head_of
+from generator._internal.checks.elections.ballots import Ballots, by_role, dated_rows, head_of
 from generator._internal.checks.elections.majorities import Majority
 from generator._internal.checks.elections.quorum import (
     BY_ELECTION,
@@ -52,8 +52,8 @@ def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
     check, majority = resource.item.check(Ballots), resource.item.check(Majority)
     if check is None:
         return ()
-    counts = [row for row, _line in by_role(resource.parts[check.rounds])]
-    results = [row for row, _line in by_role(resource.parts[check.results])]
+    counts = [row for row, _line in dated_rows(resource, check.rounds)]
+    results = [row | {"post": row["post"] or ""} for row, _line in by_role(resource.parts[check.results])]
     seats = {(row["round"], row["post"]): row["seats"] for row, _line in by_role(resource.parts[check.seats])}
     rounds = []
     for index, count in enumerate(counts):
@@ -102,10 +102,15 @@ def _races(
             for row in rows
             if row["outcome"] == elected
         ]
-        entries = [(f"{row['candidate']}（{row['outcome']}）", Decimal(row["votes"])) for row in rows]
+        entries = [
+            (row["candidate"] + (f"（{row['outcome']}）" if row["outcome"] else ""), Decimal(row["votes"]))
+            for row in rows
+        ]
         number = seats.get((count["round"], post))
         title = _("{post}（应选 {seats} 人）").format(post=post, seats=number) if number else post
-        result = _("{title}：没有人当选").format(title=title)
+        result = (
+            _("{title}：没有人当选").format(title=title) if all(row["outcome"] for row in rows) else title
+        )
         if winners:
             result = _("{title}当选：{names}").format(title=title, names="、".join(winners))
         missing = max(0, (number or 0) - len(winners))
@@ -198,7 +203,7 @@ def _next_step(races: Sequence[_Race], later: Row | None) -> Iterator[str]:
     posts = "、".join(_("{post} {missing} 人").format(post=post, missing=number) for post, number in missing)
     if later is not None:
         text = _("还缺{posts}，下一步：{when}{round}。")
-        yield text.format(posts=posts, when=day(later["date"]), round=later["round"])
+        yield text.format(posts=posts, when=day(later["day"]) if later["day"] else "", round=later["round"])
     else:
         yield _("还缺{posts}，下一步：另行选举或者补选。").format(posts=posts)
 

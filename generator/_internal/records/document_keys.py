@@ -1,0 +1,80 @@
+"""Finds the field or list that a key of a document stands for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from generator._internal.formats.cells.normalise_label import folded, listed_word
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.records.document_values import canonical_value
+
+
+class Row(NamedTuple):
+    """The head, or an entry of a list: its values and their lines by key, and its own line."""
+
+    cells: dict[str, Any]
+    lines: dict[str, int]
+    line: int
+
+
+def keys_of(field: Field, schema: TableSchema) -> tuple[str, ...]:
+    """Return the keys that stand for a field."""
+    return (field.name, *field.aliases, *schema.short.keys.get(field.name, ()))
+
+
+def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None:
+    """Return the field of a key, or None. Among several, the word or unit of ``value`` decides."""
+    word, text = folded(key), str(value)
+    named = [f for f in schema.fields if word.removesuffix(f"({f.unit})") in map(folded, keys_of(f, schema))]
+
+    def rank(field: Field) -> tuple[bool, ...]:
+        is_refused = "enum" in field.constraints and bool(text) and not listed_word(text, field)
+        return is_refused, field.name != key, not text.endswith(field.unit)
+
+    return min(named, key=rank, default=None)
+
+
+def role_for(key: str, schema: TableSchema) -> str | None:
+    """Return the role of a key's field; None if it has no field."""
+    field = field_for(key, schema)
+    return field.role if field else None
+
+
+def names_list(key: str, name: str, head: TableSchema) -> bool:
+    """Return whether ``key`` stands for the list ``name``."""
+    return folded(key) in map(folded, (name, *head.short.keys.get(name, ())))
+
+
+def main_list(parts: Mapping[str, TableSchema]) -> str:
+    """Return the list that a new file asks for, such as the candidates; "" if there is none."""
+    return next((name for name, one in parts.items() if one.short.ask and not one.short.in_head), "")
+
+
+def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema: TableSchema) -> Row:
+    """Return the filled cells under the names of their fields; a second key for a field stays as it is."""
+    row = Row({}, {}, line)
+    for key, value in written.items():
+        field = field_for(key, schema, value)
+        if field and field.name != key and (field.name in row.cells or written.get(field.name)):
+            field = None
+        name = field.name if field else key
+        row.lines[name] = lines.get(key, line)
+        if field and field.type == "string" and not field.is_required and not isinstance(value, str):
+            row.cells[name] = ("\n" if field.role == "text" else "、").join(leaves(value))
+        elif field is None or not isinstance(value, str):
+            row.cells[name] = value
+        elif value:
+            row.cells[name] = canonical_value(value, field)
+    return row
+
+
+def leaves(value: object) -> Iterator[str]:
+    """Yield the texts of a value, with nested values flattened in order."""
+    if isinstance(value, dict):
+        yield from (f"{key}：{'；'.join(leaves(content))}" for key, content in value.items())
+    elif isinstance(value, list):
+        for content in value:
+            yield from leaves(content)
+    else:
+        yield str(value)

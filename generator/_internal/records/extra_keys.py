@@ -1,0 +1,91 @@
+"""Judges the keys of a document that are no field or list of its schema."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from generator._internal.config.yaml_causes import CHINESE_COLON
+from generator._internal.config.yaml_result import YamlText
+from generator._internal.messages import _
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.records.document_keys import field_for, keys_of, leaves, main_list
+from generator._internal.records.table_reader import TableReader
+from generator._internal.tables.columns.extra_columns import Extra, extra_findings
+
+_Rows = Sequence[tuple[tuple[str | int, ...], Mapping[str, Any]]]
+
+
+def key_findings(
+    document: YamlText, file: str, head: TableReader, parts: Mapping[str, TableSchema]
+) -> Iterator[Finding]:
+    """Yield one error for each key that cannot be left off, and a reminder of the others."""
+    record, main = document.value, main_list(parts)
+    own = {*parts, *(field.name for field in head.schema.fields)}
+    others = {key: value for key, value in record.items() if key not in own}
+    if main and not record.get(main) and others:
+        # Without its candidates or articles a record says nothing, and the longest value probably has them.
+        key = max(others, key=lambda key: len(str(others[key])))
+        if not isinstance(others[key], str) or not any(map(record.get, parts)):
+            place = Place(file, document.line_of(key), head.shown(key))
+            yield Finding.of("key-unknown", place, key=head.shown(key), known=main)
+            return
+    # The head may also have a slip for a list, or for a field of a row that may stand in it.
+    fields, present = [*_with_keys(head.schema)], set(record)
+    for name, schema in parts.items():
+        fields.append(Field(name, "string", {}, constraints={"required": True}))
+        fields += _with_keys(schema) if schema.short.in_head else ()
+        rows = record.get(name)
+        if isinstance(rows, list) and all(isinstance(row, dict) for row in rows):
+            present.update(*rows if schema.short.in_head else ())
+            names = {field.name for field in schema.fields}
+            strays = [
+                ((name, n), {key: row[key] for key in row if key not in names}) for n, row in enumerate(rows)
+            ]
+            common = names.intersection(*(row for row in rows if not row.keys() <= names))
+            wide = TableSchema(_with_keys(schema), unshown=(*schema.unshown, *head.schema.unshown))
+            yield from _judged(strays, wide, common, document, file, head)
+    wide = TableSchema(tuple(fields), unshown=head.schema.unshown)
+    yield from _judged([((), others)], wide, present, document, file, head)
+
+
+def _with_keys(schema: TableSchema) -> tuple[Field, ...]:
+    return tuple(replace(field, aliases=keys_of(field, schema)) for field in schema.fields)
+
+
+def _judged(
+    rows: _Rows, schema: TableSchema, present: set[str], document: YamlText, file: str, reader: TableReader
+) -> Iterator[Finding]:
+    places: dict[str, Place] = {}
+    texts: dict[str, list[str]] = {}
+    for path, row in rows:
+        for key, value in row.items():
+            places.setdefault(key, Place(file, document.line_of(*path, key), reader.shown(key)))
+            texts.setdefault(key, []).extend(leaves(value))
+    # No figure hangs on a remark, so a slip in its key is no error.
+    remarks = {
+        f.name
+        for f in schema.fields
+        if f.type == "string" and not f.is_required and "enum" not in f.constraints
+    }
+    inline = {
+        key for path, row in rows for key in row if path and document.line_of(*path) == places[key].line
+    }
+    extras = []
+    for key, place in places.items():
+        name, colon, _value = key.partition("：")
+        field, shown = field_for(name, schema), reader.shown(key)
+        if field and colon:
+            yield Finding.of(
+                "yaml-colon", replace(place, column=None), key=name.strip(), what=_(CHINESE_COLON)
+            )
+        elif field and field.name in present - remarks and any(texts[key]):
+            yield Finding.of("yaml-duplicate-key", place, key=field.name)
+        elif key in inline and not any(texts[key]):
+            # In {得票: 1,203} the comma has cut a value short, and made a key of the rest.
+            yield Finding.of("yaml-quotes", place, what=_("内容里有英文逗号"))
+        else:
+            extras.append(Extra(key, shown, place, texts[key]))
+    yield from extra_findings(extras, schema, present | remarks)

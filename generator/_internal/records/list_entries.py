@@ -1,0 +1,163 @@
+"""Flattens a typed list into rows: articles under their chapters, candidates under their post or round."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from generator._internal.config.yaml_result import YamlText
+from generator._internal.formats.cells.article_numbers import (
+    BARE,
+    CHAPTER,
+    STYLES,
+    article_number,
+    is_article,
+    style_of,
+)
+from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.model.item import TableSchema
+from generator._internal.records.document_keys import Row, field_for, leaves, names_list, role_for, row_of
+
+_Path = tuple[str | int, ...]
+# After a Chinese colon, YAML folds the entries below it into the same text.
+_FOLDED_LIST = "： - "
+
+
+class ShapeError(Exception):
+    """A value is no list of rows."""
+
+
+def holds_votes(value: object, schema: TableSchema) -> bool:
+    """Return whether a candidate's row stands in ``value``, at any depth."""
+    if isinstance(value, dict):
+        return any(role_for(key, schema) == "votes" or holds_votes(one, schema) for key, one in value.items())
+    return isinstance(value, list) and any(holds_votes(one, schema) for one in value)
+
+
+def caption_cell(caption: str, schema: TableSchema) -> dict[str, str]:
+    """Return the cell that a caption gives the rows under it: a word of a closed list, or else their post."""
+    closed = (field for field in schema.fields if field.role in ("round", "outcome"))
+    words = {field.name: word for field in closed if (word := listed_word(caption, field))}
+    return words or {schema.name_of("post") or "": caption}
+
+
+class ListEntries:
+    """Reads one list of a document; ``unfolded`` are the lines whose folded text it has taken apart again."""
+
+    def __init__(self, document: YamlText, head: TableSchema, schema: TableSchema) -> None:
+        self._document, self._head, self._schema = document, head, schema
+        self._chapter, self._text = schema.name_of("chapter") or "", schema.name_of("text") or ""
+        self.unfolded: set[int] = set()
+
+    def rows(self, at: _Path, value: Any) -> Iterator[Row]:
+        """Yield the rows of the list ``value``; raises ShapeError."""
+        if self._chapter and _is_running_text(value):
+            yield from self._running_text(at, value)
+        elif isinstance(value, str):
+            raise ShapeError
+        elif isinstance(value, dict):
+            yield from self._entry(at, value, ())
+        else:
+            styles = [*{style_of(one) for one in value if isinstance(one, str)} - {len(STYLES)}]
+            for index, entry in enumerate(value):
+                yield from self._entry((*at, index), entry, styles)
+
+    def _entry(self, at: _Path, entry: Any, styles: Sequence[int]) -> Iterator[Row]:
+        schema, line = self._schema, self._document.line_of(*at)
+        if self._chapter and isinstance(entry, str) and _FOLDED_LIST in entry:
+            first, _colon, rest = entry.partition(_FOLDED_LIST)
+            entry = {first: rest.split(" - ")}
+            self.unfolded.add(line)
+        if not isinstance(entry, dict):
+            names = (field.name for field in schema.fields)
+            if self._text and isinstance(entry, str) and entry.partition("：")[0].strip() not in names:
+                yield row_of({self._text: entry}, {}, line, schema)
+            elif entry:
+                raise ShapeError
+            return
+        lines = {key: self._document.line_of(*at, key) for key in entry}
+        has_fields = any(field_for(key, schema) for key in entry)
+        if any(holds_votes(one, schema) for one in entry.values()):
+            yield from self._grouped(at, entry, lines)
+        elif not has_fields and (pair := _pair(entry, schema)):
+            yield from (row_of({pair[0]: key, pair[1]: entry[key]}, {}, lines[key], schema) for key in entry)
+        elif self._chapter and not has_fields:
+            for key, value in entry.items():
+                yield from self._under_key((*at, key), key, value, styles)
+        elif self._chapter and not all(isinstance(one, str) for one in entry.values()):
+            yield from self._with_list(at, entry, lines)
+        else:
+            yield row_of(entry, lines, line, schema)
+
+    def _grouped(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[Row]:
+        """Yield the candidates of a post or round, each with what is stated for them all."""
+        schema, name = self._schema, self._schema.name_of("candidate") or ""
+        groups = [key for key, value in entry.items() if holds_votes(value, schema)]
+        shared = row_of({key: entry[key] for key in entry if key not in groups}, lines, 0, schema)
+        given = caption_cell(str(shared.cells.pop(name)), schema) if name in shared.cells else {}
+        for key in groups:
+            is_list = any(names_list(key, part, self._head) for part in self._head.short.keys)
+            for row in self.rows((*at, key), entry[key]):
+                is_name = isinstance(entry[key], dict) and name not in row.cells
+                caption = {} if is_list else {name: key} if is_name else caption_cell(key, schema)
+                yield Row(caption | given | shared.cells | row.cells, shared.lines | row.lines, row.line)
+
+    def _under_key(self, at: _Path, key: str, value: Any, styles: Sequence[int]) -> Iterator[Row]:
+        """Yield an article that begins in its key, or a chapter; ``styles`` number the articles beside it."""
+        line, is_text = self._document.line_of(*at), isinstance(value, str)
+        if style_of(key) in (0, *styles) or (is_text and style_of(key) < len(STYLES)):
+            colon = ": " if key.isascii() else "："
+            text = colon + value if is_text else "\n".join((colon.strip(), *leaves(value)))
+            yield Row({self._text: key + text}, {}, line)
+        elif is_text and not CHAPTER.fullmatch(key):
+            yield Row({self._schema.name_of("lead") or key: key, self._text: value}, {}, line)
+        else:
+            yield Row({self._chapter: key}, {}, line)
+            yield from self.rows(at, value)
+
+    def _with_list(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[Row]:
+        """Yield a chapter with the articles in its list, or an article with the points in it."""
+        schema, line = self._schema, self._document.line_of(*at)
+        roles = {key: role_for(key, schema) for key in entry}
+        lists = [key for key, value in entry.items() if not isinstance(value, str)]
+        texts = [key for key in entry if roles[key] == "text"]
+        others = [key for key in entry if key not in lists]
+        named = {roles[key] for key in others}
+        if len(lists) == 1 and named <= {"chapter", "lead", "number"} and ("chapter" in named or not texts):
+            yield Row({self._chapter: " ".join(entry[key] for key in others)}, {}, line)
+            yield from self.rows((*at, lists[0]), entry[lists[0]])
+            return
+        cells = {key: value for key, value in entry.items() if key not in texts}
+        yield row_of(
+            cells | {self._text: "\n".join(leaves([entry[key] for key in texts]))}, lines, line, schema
+        )
+
+    def _running_text(self, at: _Path, value: str | list[str]) -> Iterator[Row]:
+        from generator._internal.records.prose.rules_text import articles_in
+
+        is_block = isinstance(value, str)
+        for number, cells in articles_in(
+            value.splitlines() if isinstance(value, str) else value, self._schema
+        ):
+            line = self._document.line_of(*at, number - 1)
+            yield Row(cells, {}, line + number if is_block and "\n" in value else line)
+
+
+def _is_running_text(value: object) -> bool:
+    """Return whether ``value`` is a text, or its lines: numbered articles among their points and headings."""
+    if not isinstance(value, list) or not all(
+        isinstance(one, str) and _FOLDED_LIST not in one for one in value
+    ):
+        return isinstance(value, str)
+    texts = [one for one in value if not CHAPTER.fullmatch(one)]
+    is_laid_out = all(is_article(one) or BARE.fullmatch(one) for one in texts)
+    return is_laid_out and len(set(map(style_of, texts))) > 1 and is_article(texts[-1])
+
+
+def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | None:
+    """Return the two fields that a key and its value fill, as in 主任: 1 and 第一条: 爱护公物."""
+    number, text = schema.name_of("number"), schema.name_of("text")
+    if number and text and all(article_number(key) and isinstance(entry[key], str) for key in entry):
+        return number, text
+    names = tuple(field.name for field in schema.fields if field.name not in schema.short.defaults)
+    return names if len(names) == 2 and names[0] in schema.primary_key else None

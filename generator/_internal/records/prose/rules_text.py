@@ -1,0 +1,95 @@
+"""Reads rules that are written as Markdown or plain text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from generator._internal.config.yaml_document import read_yaml
+from generator._internal.config.yaml_result import YamlProblem, YamlText
+from generator._internal.formats.cells.article_numbers import UNNUMBERED
+from generator._internal.formats.cells.damaged_text import without_unseen
+from generator._internal.formats.office.text_blocks import Paragraph
+from generator._internal.model.item import TableSchema
+from generator._internal.records.document_keys import field_for, main_list
+from generator._internal.records.prose.articles import Article, article_rows, find_articles
+from generator._internal.records.prose.days import day_in, named_days
+from generator._internal.records.prose.frame import ISSUER, Lines, read_masthead, read_sign_off
+from generator._internal.records.prose.markdown_lines import markdown_lines
+
+_FRONT_MATTER = re.compile(r"(?s)(---\n.*?\n)---\n")
+_LABELLED = re.compile(r"(?:· )?([^:：]{1,30})[:：]\s*(.+)")
+
+
+def rules_document(text: str, head: TableSchema, parts: Mapping[str, TableSchema]) -> YamlText:
+    """Return a text as the document that it states. Each of its lines goes into a field or an article."""
+    text = "\n".join(map(without_unseen, text.expandtabs().splitlines()))
+    if marker := re.search("(?m)^<{7} ", text):
+        return YamlText(None, {}, (YamlProblem("row-unmerged", text.count("\n", 0, marker.start()) + 1),))
+    document = YamlText({}, {}, ())
+    if (front := _FRONT_MATTER.match(text)) and isinstance((stated := read_yaml(front[1])).value, dict):
+        document, text = stated, "\n" * front[0].count("\n") + text[front.end() :]
+    lines, name = markdown_lines(text.split("\n")), main_list(parts)
+    found, body = _frame(lines, head)
+    articles = find_articles(body)
+    first = min(articles[0].headings | articles[0].texts) if articles else 0
+    preamble = [line.text for number, line in body if number < first]
+    found[head.name_of("text") or ""] = "\n".join(preamble)
+    # Rules date themselves before the first article or in the last; other days are of other things.
+    dating = [*preamble, *(words for article in articles[-1:] for words in article.texts.values())]
+    named = [pair for words in dating for pair in named_days(words, head, None)]
+    for field in head.fields:
+        if len(days := {day.isoformat() for key, day in named if day and key == field.name}) == 1:
+            found.setdefault(field.name, days.pop())
+    record: dict[str, Any] = document.value
+    written = {one.name for key in record if (one := field_for(key, head))}
+    record |= {key: cell for key, cell in found.items() if cell and key not in written}
+    record[name] = list(article_rows(articles, parts[name]))
+    document.lines.update({(name, index): min(one.texts) for index, one in enumerate(articles)})
+    return document if articles else YamlText(None, {}, ())
+
+
+def articles_in(texts: Sequence[str], schema: TableSchema) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the line and the cells of each article in a text that has no title or sign-off."""
+    lines = markdown_lines(texts)
+    articles = find_articles(lines)
+    first = min(articles[0].headings | articles[0].texts) if articles else len(texts) + 1
+    if opening := {number: line.text for number, line in lines if number < first}:
+        articles.insert(0, Article(0, UNNUMBERED, {}, opening))
+    for article, cells in zip(articles, article_rows(articles, schema), strict=True):
+        yield min(article.texts), {name: cell for name, cell in cells.items() if cell}
+
+
+def _frame(lines: Lines, head: TableSchema) -> tuple[dict[str, str], Lines]:
+    """Return the title, the labelled values and the sign-off by field, and the other lines."""
+    masthead, found = read_masthead(lines), {}
+    body: list[tuple[int, Paragraph]] = []
+    for number, line in lines:
+        pair = _LABELLED.fullmatch(line.text)
+        field = field_for(pair[1], head) if pair else None
+        if (
+            pair
+            and field
+            and field.name not in found
+            and field.type == "date"
+            and (day := day_in(pair[2], None))
+        ):
+            found[field.name] = day.isoformat()
+        elif (
+            pair
+            and field
+            and field.name not in found
+            and field.type == "string"
+            and field.role != "text"
+            and not body
+        ):
+            found[field.name] = pair[2]
+        elif (number, line) not in masthead.title:
+            body.append((number, line))
+    found.setdefault(head.name_of("lead") or "", masthead.text)
+    signed = read_sign_off(body)
+    if signed and body[-1][0] in signed.signers and ISSUER not in found:
+        found[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
+        body = [one for one in body if one[0] not in signed.signers]
+    return found, body
