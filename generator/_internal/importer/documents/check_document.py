@@ -44,7 +44,8 @@ from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 class DocumentDraft:
     """A document that is being filled in; ``fields`` are keyed by their names in the form.
 
-    ``lines`` are the lines of its source text, each with what the import did with it.
+    ``lines`` are the lines of its source text, each with what the import did with it. The period of one
+    that ``is_filed`` does not come from its day, so it may lack what a committed file may.
     """
 
     village: Village
@@ -53,13 +54,13 @@ class DocumentDraft:
     slug: str
     fields: Mapping[str, str]
     lines: tuple[SourceLine, ...] = ()
+    is_filed: bool = False
 
 
 def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, county: County) -> ImportReport:
     """Return the import report of a draft; the ``cell`` of each finding names a form field."""
-    # Where the clerk can be asked, she is: the file's name, for one, comes from the day.
     forms = (schema.short for schema in (draft.item.schema, *draft.item.parts.values()))
-    asked = {name for form in forms for name in form.may_lack if name in form.ask}
+    asked = {name for form in forms for name in form.may_lack if name in form.ask and not draft.is_filed}
     document = document_text(draft.item, draft.fields, asked)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
     target = _target(table, document, config)
@@ -70,6 +71,12 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
         *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
+    for suffix in draft.item.other_formats:
+        if (other := stored_file(target.path.parent, table.stem, suffix)).is_file():
+            twice = Finding.of(
+                "period-duplicate", Place(target.display_path), other=config.display_path(other)
+            )
+            findings.append(CellFinding(twice))
     imported = ImportedTable("", table, target, target.state, findings, {(0, leak.cell) for leak in leaks})
     if any(finding.finding.is_error for finding in findings):
         # The build would hold back a document with an error, so it must not be submitted.

@@ -48,9 +48,10 @@ from generator._internal.importer.write.register_entry import open_finding, regi
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, read_stem
 from generator._internal.records.document_yaml import field_name, given_name, rows_of
 from generator._internal.records.find_files import County
+from generator._internal.records.stored_files import format_of, record_stem
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.tables.cell_findings import CellFinding
 
@@ -187,7 +188,8 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     fields = tidy_fields(
         item, fields | {_form_name(item, key) or "": text for key, text in overrides.items()}
     )
-    period = filed_period(item, fields, stated)
+    stem = record_stem(file) if item.other_formats and format_of(file) in item.formats else ""
+    period = filed_period(item, fields, stated) or (read_stem(stem)[0] if stem else None)
     if requested.period is not None and item.period_kind is None and not is_interim(item):
         period = requested.period
     if period is None and item.period_kind is not None:
@@ -198,7 +200,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     period = period or Period.holding(run.as_of, "day")
     lines = update_dispositions(item, recognised.lines, fields, run.choices.left_out)
     draft = DocumentDraft(
-        village, index.governing(name, period) or item, period, requested.slug, fields, lines
+        village, index.governing(name, period) or item, period, requested.slug, fields, lines, bool(stem)
     )
     draft = masked_draft(draft, run.config, run.as_of) if run.options.masks_names else draft
     table = check_document(draft, run.config, run.as_of, run.county).placed[0]

@@ -6,6 +6,7 @@ A line's *disposition* is what the import did with it: see document_account.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.office.text_blocks import (
@@ -36,6 +37,7 @@ from generator._internal.importer.documents.fields.document_labels import is_for
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.document_votes import take_seats, take_votes
 from generator._internal.importer.documents.fields.list_tables import take_list_table
+from generator._internal.importer.documents.reading.yaml_record import tally_fields
 from generator._internal.importer.documents.statements.read_statement import take_statement
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -77,6 +79,10 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
         _take_text(reading, tables)
     non_empty = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
     source_lines = tuple(_line(reading, index, number) for number, index in enumerate(non_empty, 1))
+    if any(line.disposition == OPEN for line in source_lines) and (tally := tally_fields(item, blocks)):
+        return RecognisedDocument(
+            tally, tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
+        )
     return RecognisedDocument(tidy_fields(item, reading.fields), source_lines, tuple(reading.notes), period)
 
 

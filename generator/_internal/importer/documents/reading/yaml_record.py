@@ -1,10 +1,12 @@
-"""Reads a YAML file that is a record already, so that its keys are never taken for prose."""
+"""Reads a file that is a record already, so that its keys are never taken for prose."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from generator._internal.formats.csv_text import format_csv
+from generator._internal.formats.office.text_blocks import Block, DocumentTable, Paragraph
 from generator._internal.model.finding import Finding
 from generator._internal.model.item import DisclosureItem
 from generator._internal.records.document_file import read_document
@@ -41,7 +43,21 @@ def read_record(file: str, content: bytes, items: Iterable[DisclosureItem], name
     if not best:
         return None
     item, fields = best[0]
-    parts = {name: TableReader(schema) for name, schema in item.parts.items()}
-    findings = read_document(content, file, TableReader(item.schema), parts)[2]
+    findings = _findings(item, content, file)
     # --set may yet fill an empty field, and the draft is checked again.
     return YamlRecord(item, fields, [finding for finding in findings if finding.code != "cell-required"])
+
+
+def tally_fields(item: DisclosureItem, blocks: Sequence[Block]) -> dict[str, str]:
+    """Return the fields of a table that could be committed as CSV without a finding; else {}."""
+    *above, table = blocks
+    titles = [(block.text,) for block in above[:1] if isinstance(block, Paragraph)]
+    if "csv" not in item.other_formats or not isinstance(table, DocumentTable) or len(titles) < len(above):
+        return {}
+    content = format_csv([*titles, *table.rows]).encode()
+    return {} if _findings(item, content, ".csv") else fields_of(item, content, ".csv")
+
+
+def _findings(item: DisclosureItem, content: bytes, file: str) -> list[Finding]:
+    parts = {name: TableReader(schema) for name, schema in item.parts.items()}
+    return read_document(content, file, TableReader(item.schema), parts)[2]
