@@ -183,7 +183,7 @@ def test_a_deleted_record_keeps_the_day_of_its_first_publication(county: Audited
 def test_a_file_that_gets_a_wrong_name_keeps_its_corrections(county: Audited):
     county.put(*RIGHT)
     county.step("2026-10-10", EXPLAINED)
-    county.records.git("mv", SEPTEMBER, SEPTEMBER.replace("-09", "-9"))
+    county.records.git("mv", SEPTEMBER, SEPTEMBER.replace("2026-09", "九月"))
     county.records.commit("2026-10-11")
 
     assert county.reasons() == [("308.00", "", ""), ("72.00", "抄错了", "监委会")]

@@ -65,7 +65,7 @@ MISTAKES = {
     "new slug": lambda county: county.edit(OWN, "slug: qingshi", "slug: qinshi"),
     "slug of the neighbour": lambda county: county.edit(OWN, "slug: qingshi", "slug: zhuyuan"),
     "deleted village": lambda county: county.git("rm", "-r", "--quiet", VILLAGE),
-    "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("-08", "-8")),
+    "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "八月")),
     "name of the folder": lambda county: county.git("mv", f"{VILLAGE}/finance", f"{VILLAGE}/finanse"),
     "schema": lambda county: county.append("schemas/finance.yaml", '  valid_from: "2026-09-01"\n'),
 }
