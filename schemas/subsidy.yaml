@@ -5,9 +5,9 @@ fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组]}
   - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者], constraints: {required: true, maxLength: 20}}
-  - {name: 数量, type: number, step: "0.01", example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量], constraints: {minimum: "0"}}
+  - {name: 数量, type: number, step: "0.01", finer: true, example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量], constraints: {minimum: "0"}}
   - {name: 单位, type: string, example: 亩, role: measure, constraints: {enum: [亩, 人, 户, 月, 次, 台, 头, 株, 袋, 份, 个]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额], constraints: {minimum: "0"}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", finer: true, example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额], constraints: {minimum: "0"}}
   - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 本期补贴, 本年补贴, 金额合计, 总补贴额], constraints: {required: true, minimum: "0"}}
   - {name: 备注, type: string, constraints: {maxLength: 60}}
 primaryKey: [编号]
@@ -19,9 +19,33 @@ disclosure:
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}
   private: true
+  also_holds: subsidy_totals
   privacy: {户主: surname}
-  schemes: {farmland: 耕地地力保护补贴, elderly: 高龄津贴}
-  yearly: [farmland]
+  # 要显示姓名的别的补贴，照样加一行「代号: 名称」。
+  schemes:
+    farmland: 耕地地力保护补贴
+    elderly: 高龄津贴
+    paddy-rice: 稻谷补贴
+    grain-growers: 实际种粮农民一次性补贴
+    farm-machines: 农机购置补贴
+    crop-rotation: 耕地轮作补贴
+    public-forest: 公益林补偿
+    grain-for-green: 退耕还林补助
+  yearly: [farmland, paddy-rice, grain-growers, farm-machines, crop-rotation, public-forest, grain-for-green]
+  # 没有列在上面的补贴照原名公开。名称全由下面的词组成的才显示姓名，别的只显示合计。
+  open_schemes:
+    headings: [项目, 项目名称, 补贴类别, 补助类别, 发放项目, 津贴项目, scheme, subsidy, subsidy name, subsidy type, program, programme]
+    general: [补贴, 津贴, 补助, 补偿, 奖补, 直补, 奖励, 资金, 金, 款, 惠农, 惠民, 涉农, 财政, 一卡通, 各项, 各类, 到户, 分户, 农户, 农民, 村民, 居民, 农村, 城乡, 人员, 对象, 家庭, 户, 关于, 领取, 享受, 情况, 花名册, 名册, 清册, 清单, subsidy, subsidies, allowance, payment, grant, compensation]
+    harmless: [
+      耕地, 地力, 保护, 农业, 支持, 农资, 综合, 良种, 种粮, 粮食, 粮油, 实际, 一次性, 种植, 生产, 生产者, 大户, 适度, 规模, 经营, 目标价格, 单产, 提升, 产业, 发展,
+      稻谷, 水稻, 早稻, 中稻, 晚稻, 双季稻, 再生稻, 小麦, 冬小麦, 玉米, 大豆, 油菜, 花生, 棉花, 马铃薯, 青稞, 甘蔗, 油茶, 茶叶, 烟叶, 蔬菜, 果树, 中药材, 大棚,
+      带状, 复合, 扩种, 轮作, 休耕, 复耕, 撂荒地, 深松, 整地, 保护性耕作, 秸秆, 还田, 利用, 地膜, 有机肥, 化肥, 种子, 育秧, 一喷三防, 土地流转, 农业保险, 保费,
+      农机, 农机具, 购置, 应用, 报废, 更新, 作业, 养殖, 畜牧, 生猪, 能繁母猪, 母牛, 肉牛, 肉羊, 渔业, 休渔, 禁渔,
+      公益林, 天然林, 森林, 生态, 效益, 停伐, 管护, 造林, 退耕, 还林, 还草, 草原, 禁牧, 草畜平衡, 湿地,
+      高龄, 老人, 老年, 老年人, 周岁, 岁, 以上, 基础, 养老, 厕所, 改厕, 改造, 清洁取暖, 水库移民, 后期扶持,
+      中央, 省级, 市级, 县级, 第一批, 第二批, 第三批, 春季, 秋季, 和, 与, 及,
+      farmland, cultivated, arable, land, soil, fertility, protection, grain, rice, wheat, corn, maize, soybean, rapeseed, cotton, seed, crop, rotation,
+      planting, growing, grower, producer, farm, farming, agricultural, machinery, purchase, forest, grassland, ecological, direct, elderly, senior, old, age]
   reminders:
     - {until: display, say: "核对{title}名单"}
   called: [奖补发放, 奖补名单, 补贴花名册, 补助名单, 补助公示, 补贴公示, 补贴名单, 补贴明细, 补贴表, 补贴资金, 补贴清册, 种粮补贴, 粮食直补, 地力补贴, 农资补贴, 农机补贴, 购置补贴, 岗位补贴, 良种补贴, 生态补偿, 公益林补偿, 退耕还林, 高龄补贴, 老年补贴, 发放花名册, 发放名单, 发放清册]

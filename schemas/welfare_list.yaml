@@ -3,14 +3,14 @@ title: 低保特困救助公示
 description: 低保、特困供养和临时救助的保障人数、标准和金额；不写原因和身体状况
 fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
-  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 村组, 社, 小组, 所在组, 所属组, 组名, 村小组], constraints: {required: true}}
+  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 村组, 社, 小组, 所在组, 所属组, 组名, 村小组]}
   - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名], constraints: {required: true, maxLength: 20}}
-  - {name: 类别, type: string, example: 低保, role: category, constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
+  - {name: 类别, type: string, example: 低保, role: category, aliases: [救助类别, 救助类型, 补贴项目], constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
   - {name: 保障人数, type: integer, unit: 人, example: "2", aliases: [享受人数, 人数, 保障人口], constraints: {minimum: "1"}}
   - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次, aliases: [月数], constraints: {minimum: "1"}}
   - {name: 单位, type: string, example: 月, role: measure, constraints: {enum: [月, 次]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元)], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金], constraints: {required: true, minimum: "0"}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元), 月发放金额, 月补助金额, 月救助金额, 月低保金, 月金额], constraints: {minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金, 补贴金额, 补助金额, 低保金], constraints: {required: true, minimum: "0"}}
   - {name: 起始年月, type: string, example: "2025-04", constraints: {pattern: "[0-9]{4}-[01][0-9]"}}
 primaryKey: [编号]
 disclosure:
@@ -91,5 +91,5 @@ disclosure:
   laws:
     product: {of: [数量, 标准], is: 金额}
     repeated: {rules: [{columns: [组, 户主], where: {类别: [低保, 特困供养]}}]}
-    requires: {rules: [{filled: [起始年月], where: {类别: [低保, 特困供养]}}]}
+    requires: {rules: [{filled: [起始年月], if_used: 起始年月, where: {类别: [低保, 特困供养]}}]}
     exclusive: {rules: [{columns: [组, 户主], schemes: [dibao, tekun]}]}

@@ -103,11 +103,11 @@ def test_an_expired_list_does_not_come_back_unasked(county: NewCounty):
 @pytest.mark.parametrize(
     ("text", "options", "words"),
     [
-        (LIST.replace("耕地地力保护", "农机购置"), (), "「农机购置补贴」不是"),
-        (LIST.replace("耕地地力保护补贴", "高龄津贴", 1), (), "分开导入"),
+        (LIST.replace("耕地地力保护", "张大山透析"), (), "sheet-scheme-unknown"),
+        (f"{LIST}3,王小川,一组,高龄津贴,,,50\n4,赵长林,一组,,,,70\n", (), "分开导入"),
         (LIST, ("--until", "2026-09-30"), "早于"),
     ],
-    ids=["unknown subsidy", "two subsidies", "last day past"],
+    ids=["subsidy named after a person", "row of neither subsidy", "last day past"],
 )
 def test_a_refused_list_stays_where_it_is_and_nothing_is_written(county: NewCounty, text, options, words):
     assert words in display(county, text, *options, code=2 if options else 1)

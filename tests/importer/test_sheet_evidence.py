@@ -254,11 +254,11 @@ def test_a_sheet_in_a_folder_is_held_for_any_word_that_is_not_understood(county:
 
 
 def test_a_subsidy_that_the_county_does_not_know_is_named_in_a_reminder(county: Path, tmp_path: Path):
-    save(tmp_path / "表.xlsx", listed("青石村YEAR年第一季度补贴发放名单", 补贴项目="农机购置补贴"), 2023)
+    save(tmp_path / "表.xlsx", listed("青石村YEAR年第一季度补贴发放名单", 补贴项目="透析补助"), 2023)
 
     findings = tried(tmp_path / "表.xlsx", county)["findings"]
 
-    assert ["农机购置补贴" in f["message"] for f in findings if f["code"] == "sheet-scheme-unknown"] == [True]
+    assert ["透析补助" in f["message"] for f in findings if f["code"] == "sheet-scheme-withheld"] == [True]
 
 
 def test_a_wording_leaves_a_list_unproved_until_it_is_confirmed_once(county: Path, tmp_path: Path):

@@ -8,6 +8,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
+from generator._internal.privacy.scan.misplaced_lists import PublicFolders
 from generator._internal.privacy.scan.scan_folder import scan_path
 from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
 from tests.support.git.repositories import Repo
@@ -19,7 +20,7 @@ LIST = "序号,姓名,金额\n1,张大山,500\n"
 def county(folder: Path, below: str = "") -> Repo:
     repo = Repo(folder / "county")
     repo.write(f"{below}site_config/county.yaml", "content: content\nprivate_content: lists\n")
-    for name in ("subsidy", "appraisal", "finance"):
+    for name in ("subsidy", "subsidy_totals", "appraisal", "finance"):
         repo.write(f"{below}schemas/{name}.yaml", (ROOT / f"schemas/{name}.yaml").read_bytes())
     repo.commit()
     return repo
@@ -72,3 +73,30 @@ def test_a_server_finds_a_list_that_a_later_commit_deleted(tmp_path: Path, below
     repo.git("clone", "--bare", ".", store := tmp_path / "store.git")
 
     assert lists_among(scan_range(store, "main~2..main")) == lists_among(scan_history(store)) == [file]
+
+
+@pytest.mark.parametrize("folder", ["subsidy", "subsidy_totals"])
+@pytest.mark.parametrize(
+    ("table", "is_refused"),
+    [
+        (
+            "补贴汇总表;序号,补贴名称,受益人数,发放金额（元）,发放方式;1,低保,1,500,一卡通;制表人：王建国",
+            False,
+        ),
+        ("scheme,households,amount;Rice subsidy,20,500", False),
+        ("补贴项目,金额;稻谷补贴,500", True),
+        ("补贴项目,户数,金额,代表;稻谷补贴,20,500,阿依", True),
+        ("补贴项目,人数,金额;张大山,3,500", True),
+        ("补贴项目,户数,金额,备注;透析补助,2,500,含张大山", True),
+        ("补贴项目,户数,金额;低保,2,500;;姓名,金额;张大山,300", True),
+        ("scheme,households,amount;Zhang Dashan,1,500", True),
+    ],
+)
+def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table: str, is_refused: bool):
+    setup = ("site_config/county.yaml", "schemas/subsidy.yaml", "schemas/subsidy_totals.yaml")
+    folders = PublicFolders((path, (ROOT / path).read_bytes()) for path in setup)
+
+    assert (
+        folders.holds_list(f"content/dong/xi/{folder}/2026.csv", table.replace(";", "\n").encode)
+        == is_refused
+    )

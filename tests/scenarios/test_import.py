@@ -225,7 +225,7 @@ def test_options_that_mean_nothing_are_a_mistake_of_use(root, sheet, options, re
         ("finance-2026-Q1", ""),
         ("2026-1-3", ""),
         ("2026Q1-Bank", "--bank"),
-        (f"2026Q1--{'a' * 41}", ""),
+        (f"2026Q1--{'a' * 101}", ""),
         ("2026Q1--Cash", "--cash"),
     ],
 )

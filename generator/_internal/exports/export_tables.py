@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.formats.cells.amounts import MOST_DECIMALS
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
@@ -187,7 +188,7 @@ def _column(field: Field) -> ExportColumn:
     kind = field.type if field.type in _KINDS else STRING
     decimals = None
     if kind == NUMBER and field.step is not None:
-        decimals = max(0, -int(field.step.as_tuple().exponent))
+        decimals = MOST_DECIMALS if field.may_be_finer else max(0, -int(field.step.as_tuple().exponent))
     return ExportColumn(export_column_name(field.name), kind, field.unit, decimals, field.description)
 
 

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from generator._internal.exports.export_rows import Cell, Row
 from generator._internal.exports.export_tables import INTEGER, NUMBER, ExportColumn, ExportTable
+from generator._internal.formats.cells.amounts import MOST_DECIMALS
 
 NAME = "county.sqlite"
 _BATCH = 500
@@ -79,7 +80,9 @@ class SqliteWriter:
 
 
 def _is_money(column: ExportColumn) -> bool:
-    is_exact = column.places is not None and column.places <= _MONEY_PLACES
+    is_exact = column.places is not None and (
+        column.places <= _MONEY_PLACES or column.places == MOST_DECIMALS
+    )
     return column.kind == NUMBER and column.unit == _YUAN and is_exact
 
 
@@ -87,6 +90,8 @@ def _in_fen(column: ExportColumn) -> str:
     # The intermediate float keeps two decimals exactly for any amount below 90 billion 元.
     amount = f"CAST(round(CAST({_quoted(column.name)} AS REAL) * 100) AS INTEGER)"
     empty = f"CASE WHEN {_quoted(column.name)} IS NULL THEN NULL ELSE {amount} END"
+    if column.places == MOST_DECIMALS:  # a rate that is finer than a fen is no number of them
+        empty = f"CASE WHEN {_quoted(column.name)} GLOB '*.??*[1-9]*' THEN NULL ELSE {amount} END"
     return f"{_quoted(column.name + _FEN)} INTEGER GENERATED ALWAYS AS ({empty}) VIRTUAL"
 
 

@@ -146,9 +146,10 @@ def import_tables(
         mappings.answers.of,
         mappings.usual,
         referred=lambda village, item, stem: referred_keys(read_package(village), item, stem),
-        slugs=lambda village, item, period: [
-            stored.slug for stored in read_package(village).of_item(item.name) if stored.period == period
-        ],
+        stored=lambda village, item, period: {
+            one.slug: one for one in read_package(village).of_item(item.name) if one.period == period
+        },
+        today=as_of,
         is_unclassified=lambda village, item, period: any(
             stored.period == period
             and item.schema.name_of("category") in stored.table.silent_columns

@@ -12,6 +12,7 @@ from generator._internal.model.answer_rule import AnswerRule, InForce
 from generator._internal.model.frozen import frozen
 from generator._internal.model.nature import Nature
 from generator._internal.model.receipt import ROLE
+from generator._internal.model.schemes import OpenSchemes, slug_of, spelt_name
 
 LAYOUTS = (
     "ledger",
@@ -60,11 +61,18 @@ class Field:
     default: str = ""
     # Other words for the allowed values, each with the value that it stands for.
     spellings: tuple[tuple[str, str], ...] = ()
+    # A number is written to its ``step``, but may have more decimals.
+    may_be_finer: bool = False
 
     @property
     def is_required(self) -> bool:
         """Return whether an empty cell is a finding; derived cells are filled in before this check."""
         return self.constraints.get("required") is True
+
+    @property
+    def finest(self) -> Decimal | None:
+        """Return the step of which every number must be a multiple, if there is one."""
+        return None if self.may_be_finer else self.step
 
     @property
     def is_numeric(self) -> bool:
@@ -302,6 +310,7 @@ class DisclosureItem:
     in_force: InForce | None = None
     natures: Mapping[str, Nature] = field(default_factory=dict)
     yearly: tuple[str, ...] = ()
+    open_schemes: OpenSchemes | None = None
     updated_quarterly: tuple[str, ...] = ()
     other_formats: tuple[str, ...] = ()
     # The item whose tables of sums may lie in this item's public folder.
@@ -335,6 +344,17 @@ class DisclosureItem:
     def period_kind(self) -> str | None:
         """Return the kind of period in which this item is owed, or None for events and standing texts."""
         return CADENCE_KINDS.get(self.cadence)
+
+    def scheme_named(self, slug: str) -> str:
+        """Return the name of the scheme that ``slug`` stands for or spells, or ""."""
+        return self.schemes.get(slug) or spelt_name(slug)
+
+    def withholds(self, slug: str) -> bool:
+        """Return whether a list shows only totals, because its scheme's name may reveal an illness."""
+        name = spelt_name(slug) if self.is_private else ""
+        if not name or slug_of(name, self.schemes) in self.schemes:
+            return False
+        return self.open_schemes is None or not self.open_schemes.is_harmless(name)
 
     def takes(self, kind: str) -> bool:
         """Return whether a file of this item may cover a period of ``kind``."""

@@ -15,7 +15,7 @@ _FORMS = re.compile(
     re.ASCII,
 )
 _MONTHS = {"month": 1, "quarter": 3, "half": 6, "year": 12}
-_STEM = re.compile(r"(?P<period>[0-9A-Z]+(?:-[0-9]{2}){0,2})(?:--(?P<slug>[a-z0-9][a-z0-9-]{0,39}))?")
+_STEM = re.compile(r"(?P<period>[0-9A-Z]+(?:-[0-9]{2}){0,2})(?:--(?P<slug>[a-z0-9][a-z0-9-]{0,99}))?")
 _MONTH_NAMES = (
     *(N_("一月"), N_("二月"), N_("三月"), N_("四月"), N_("五月"), N_("六月")),
     *(N_("七月"), N_("八月"), N_("九月"), N_("十月"), N_("十一月"), N_("十二月")),
@@ -134,6 +134,11 @@ def read_stem(file_stem: str) -> tuple[Period, str]:
     if match is None:
         raise ValueError(file_stem)
     return Period.parse(match["period"]), match["slug"] or ""
+
+
+def is_slug(text: str) -> bool:
+    """Return whether ``text`` may follow the period in the name of a file."""
+    return _STEM.fullmatch(f"2026--{text}") is not None
 
 
 def stem_of(period: Period, slug: str) -> str:

@@ -108,7 +108,7 @@ class Resource:
         """Return the title of the scheme that the slug names, or ""."""
         if self.item.schemes and self.slug.isdecimal() and self.slug not in self.item.schemes:
             return replace(self, position=int(self.slug)).as_part(translate_term(self.item.title))
-        return translate_term(self.item.schemes.get(self.slug, self.slug)) if self.slug else ""
+        return translate_term(self.item.scheme_named(self.slug) or self.slug) if self.slug else ""
 
     @property
     def subject(self) -> str:

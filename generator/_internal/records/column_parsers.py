@@ -136,7 +136,7 @@ def _numbers(field: Field) -> _Values:
     # The repeat is possessive: a number matches in one way only, so backtracking cannot help.
     column = re.compile(rf"{form}(?:\n{form})*+")
     convert: Callable[[str], Any] = int if field.type == "integer" else Decimal
-    step = field.step
+    step = field.finest
     has_odd_step = step is not None and step != Decimal(1).scaleb(int(step.as_tuple().exponent))
 
     def values(texts: Sequence[str]) -> Sequence[Any] | None:

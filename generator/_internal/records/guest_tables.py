@@ -19,6 +19,10 @@ def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> boo
     first = content[: content.find(b"\n")].split(b",")
     if any(field.role in _SINGLE_ROLES and field.name.encode() in first for field in host.schema.fields):
         return False
+    if host.is_private:
+        from generator._internal.records.totals_table import totals_rows
+
+        return totals_rows(content, guest.schema) is not None
     # A file under the host's own heading does not wait for the readers of headings to load.
     from generator._internal.formats.csv_layout import SEPARATORS, early_rows
 

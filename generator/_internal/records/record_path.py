@@ -79,13 +79,13 @@ class RecordPath:
 def record_title(item: DisclosureItem, stem: str) -> str:
     """Return what a record is called within its village: 2026年5月 财务收支."""
     period, slug = read_stem(stem)
-    return f"{period.title} {item.schemes.get(slug) or item.title}"
+    return f"{period.title} {item.scheme_named(slug) or item.title}"
 
 
 def numbered_subject(item: DisclosureItem, slug: str) -> str:
     """Return the title of a record's scheme or item, with its number if it is a later one of its period."""
     if slug in item.schemes or not slug.isdecimal():
-        return item.schemes.get(slug) or item.title
+        return item.scheme_named(slug) or item.title
     return _("{name}（{unit}）").format(name=item.title, unit=_("第 {number} 份").format(number=slug))
 
 

@@ -160,7 +160,7 @@ class TableReader:
         if value is None or not field.is_numeric:
             return
         message_args = {"value": self._quotable(field, text), "example": _example(field)}
-        if field.step is not None and _PLAIN.fullmatch(text) and Decimal(text) % field.step:
+        if field.finest is not None and _PLAIN.fullmatch(text) and Decimal(text) % field.finest:
             yield Finding.of("cell-step", place, step=field.step, **message_args)
         elif number_form(field).fullmatch(text) is None:
             yield Finding.of("cell-number-form", place, **message_args)

@@ -40,7 +40,7 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     if not item.is_private:
         return table
     name_mode = item.names_during if is_on_display(obligation) else item.names_after
-    if resource.is_forgotten or name_mode == "totals":
+    if resource.is_forgotten or name_mode == "totals" or item.withholds(resource.slug):
         return None
     return table if name_mode == "full" else masked(table)
 

@@ -138,7 +138,7 @@ def test_a_body_over_the_limit_is_answered_in_chinese(clerk: Clerk, monkeypatch:
         ({"village": "nowhere"}, "没有这个村"),
         ({"item": "nothing"}, "没有这个公开项目"),
         ({"period": "十月"}, "期间请写成"),
-        ({"slug": "../x"}, "本县没有登记这个名称"),
+        ({"slug": "../x"}, "这个名称不能用"),
     ],
 )
 def test_an_unknown_option_cannot_be_chosen(clerk: Clerk, says: dict[str, str], told: str):

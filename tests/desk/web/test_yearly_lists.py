@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+from generator._internal.model.schemes import spelt_name
 from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting, work_of
 from tests.support.importer.making import identity
 
@@ -45,3 +46,17 @@ def test_a_blank_cell_in_a_personal_column_shows_as_blank(clerk: Clerk):
 
     cells = dict(re.findall(r'<td id="(C\d)"(.*?)</td>', page.html, re.DOTALL))
     assert ["内容不显示" in cells[name] for name in ("C3", "C4", "C5")] == [True, False, False]
+
+
+def test_a_subsidy_that_the_clerk_names_is_approved_under_that_name(clerk: Clerk, county: Path):
+    enrolled(clerk)
+    page = clerk.put_in("名单.csv", f"青石村2025年补贴发放名单{_ROWS}".encode())
+    form = {"version": page.field("version"), "file": "名单.csv", "sheet": "名单", "period": "2025年"}
+
+    page = clerk.follow(clerk.post(f"{work_of(page)}/place", form | {"slug": "油菜种植补贴"}))
+
+    assert "青石村 2025年 油菜种植补贴" in page.text
+    assert hand_in(clerk, page, posted_from="2026-11-20", posted_to="2026-11-30").status == 302
+    assert reviewed(clerk, waiting(clerk)).status == 302
+    [stored] = (county / "content_private/qingxi/qingshi/subsidy").glob("2025--xn--*.csv")
+    assert spelt_name(stored.stem) == "油菜种植补贴"

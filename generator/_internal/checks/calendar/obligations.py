@@ -6,6 +6,7 @@ The register is the village's publications.csv. 本期无 ("nil") marks a period
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from enum import StrEnum
 from functools import partial
@@ -107,7 +108,7 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
     for publication in package.publications:
         register.setdefault((publication.item, publication.stem), []).append(publication)
     obligations = []
-    with_file = _covered_periods(package)
+    with_file = _covered_periods(package, config)
     for resource in package.resources:
         lines = register.get((resource.item.name, resource.stem), [])
         of_period = register.get((resource.item.name, resource.period.text), [])
@@ -131,7 +132,7 @@ def missing_periods(
     package: Package, config: CountyConfig, as_of: date, items: Container[str]
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     """Yield the periods of ``items`` that are past their day, and have neither a file nor 本期无."""
-    with_file = _covered_periods(package)
+    with_file = _covered_periods(package, config)
     for item, period in _required_periods(package, config, as_of, items):
         if (item.name, period) not in with_file:
             state = _obligation_without_file(item, period, package, config, as_of).state
@@ -139,10 +140,11 @@ def missing_periods(
                 yield item, period
 
 
-def _covered_periods(package: Package) -> set[tuple[str, Period]]:
+def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, Period]]:
     """Return the items and periods that have a file.
 
     A yearly list stands for the periods of its year, unless the village keeps lists by those periods too.
+    So do the totals of lists.
     """
     covered = {(resource.item.name, resource.period) for resource in package.resources}
     for resource in package.resources:
@@ -151,6 +153,11 @@ def _covered_periods(package: Package) -> set[tuple[str, Period]]:
             parts = {(item.name, part) for part in year.parts(item.period_kind)}
             if covered.isdisjoint(parts):
                 covered |= parts - {(item.name, _nil_period(line)) for line in nil_lines(package, item.name)}
+    for host in config.catalogue.latest():
+        if host.is_private and host.also_holds and host.period_kind:
+            totals = (one.period for one in package.of_item(host.also_holds) if host.takes(one.period.kind))
+            parts = {(host.name, part) for period in totals for part in period.parts(host.period_kind)}
+            covered |= parts - {(host.name, _nil_period(line)) for line in nil_lines(package, host.name)}
     return covered
 
 
@@ -223,6 +230,8 @@ def _obligation_with_file(
         state, days = _unpublished_status(due, as_of)
         return obligation(state, days_late=days)
     display = _display(item, posted[-1], resource.village.kind, config, as_of)
+    if display is not None and item.withholds(resource.slug):
+        display = replace(display, is_running=False)
     if due is None or not due.is_binding:
         state, days = ObligationStatus.POSTED, 0
     else:

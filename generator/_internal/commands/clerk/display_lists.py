@@ -94,7 +94,9 @@ def _seal(table: ImportedTable, run: DocumentImport) -> str:
     lines = (line for line in package.publications if (line.item, line.stem) == (draft.item.name, draft.stem))
     display = postings_of(lines)[-1]
     text = _("{title}：承诺已写好，姓名从 {start} 显示到 {end}。照常 git add --all、提交、推送即可")
-    if display.posted_to is not None and display.posted_to < run.as_of:
+    if draft.item.withholds(draft.slug):
+        text = _("{title}：承诺已写好，网上只有合计。照常 git add --all、提交、推送即可")
+    elif display.posted_to is not None and display.posted_to < run.as_of:
         text = _("{title}：承诺已写好。公示期到 {end} 已满，网上只有合计；要再公示，加 --until 日期")
     return text.format(
         title=f"{draft.village.name} {resource.title}", start=display.posted_from, end=display.posted_to

@@ -50,11 +50,11 @@ from generator._internal.importer.documents.import_documents import (
 from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions
 from generator._internal.importer.prove.verdict import GivenFigure
+from generator._internal.importer.recognise.identity.scheme_names import typed_slug
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.reports.import_report import report_facts, report_findings, report_lines
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
-from generator._internal.model.period import read_stem
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import County
@@ -136,7 +136,9 @@ keep_option = click.option(
 @click.option("--item", default="", help=N_("是哪一项（名称或 finance 这样的代号），表里看不出时写"))
 @click.option("--village", default="", help=N_("是哪个村（村名、网址名或 12 位代码），表里看不出时写"))
 @click.option("--period", default="", help=N_("是哪一期（2026-03、2026Q1、2026），表里看不出时写"))
-@click.option("--slug", default="", help=N_("同一期有几份时，这一份叫什么（小写字母、数字、短横）"))
+@click.option(
+    "--slug", default="", help=N_("同一期有几份时，这一份叫什么（小写字母、数字、短横，或补贴的名称）")
+)
 @click.option("--sheet", default="", help=N_("只读这一个工作表"))
 @click.option(
     "--map",
@@ -312,15 +314,12 @@ def _given_identity(
     name = resolve_item(config.catalogue, item).name if item else ""
     given_village = resolve_village(county, village) if village else None
     given_period, period_slug = resolve_stem(period) if period else (None, "")
-    slug = slug or period_slug
-    if slug:
-        try:
-            read_stem(f"2026--{slug}")
-        except ValueError:
-            raise click.UsageError(
-                _("「{slug}」不能用作文件名，只用小写字母、数字和短横，最多 40 个").format(slug=slug)
-            ) from None
-    return GivenIdentity(name, given_village, given_period, slug, sheet)
+    typed = typed_slug(slug or period_slug, config.catalogue.latest(), name)
+    if typed is None:
+        raise click.UsageError(
+            _("「{slug}」不能用作文件名，只用小写字母、数字和短横，或写补贴的名称").format(slug=slug)
+        )
+    return GivenIdentity(name, given_village, given_period, typed, sheet)
 
 
 def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnMapping:

@@ -61,5 +61,5 @@ def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
         yield _("不大于 {maximum}").format(maximum=constraints["maximum"])
     if "maxLength" in constraints:
         yield _("最多 {limit} 字").format(limit=constraints["maxLength"])
-    if field.step is not None:
+    if field.finest is not None:
         yield _("最小单位 {step}").format(step=field.step)

@@ -45,6 +45,7 @@ from generator._internal.model.item import (
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
 from generator._internal.model.receipt import ROLE
+from generator._internal.model.schemes import OpenSchemes
 from generator._internal.model.village import KINDS
 
 # Table Schema's types, each with the constraints that it knows besides required, unique and enum.
@@ -204,6 +205,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         names_after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
         is_document=is_document,
         schemes=schemes,
+        open_schemes=_open_schemes(disclosure.section("open_schemes")),
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
         other_formats=disclosure.choices("other_formats", FORMATS),
@@ -233,6 +235,12 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
 
 def _privacy(section: Section) -> dict[str, str]:
     return {key: section.choice(key, PRIVACIES) for key in section.names()}
+
+
+def _open_schemes(section: Section) -> OpenSchemes | None:
+    words = OpenSchemes(section.texts("headings"), section.texts("general"), section.texts("harmless"))
+    section.close()
+    return words if any(words) else None
 
 
 def _schemes(section: Section) -> dict[str, str]:
@@ -310,6 +318,7 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         role=section.text("role", ""),
         unit=section.text("unit", ""),
         step=section.decimal("step"),
+        may_be_finer=section.flag("finer"),
         example=section.text("example", ""),
         description=section.text("description", ""),
         aliases=section.texts("aliases"),

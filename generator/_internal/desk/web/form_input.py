@@ -14,6 +14,7 @@ from generator._internal.desk.accounts.passwords import LONGEST
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.uploads import TableHints
 from generator._internal.formats.cells.title_dates import find_dates, times_of
+from generator._internal.importer.recognise.identity.scheme_names import typed_slug
 from generator._internal.messages import _
 from generator._internal.model.period import Period, read_stem
 
@@ -72,9 +73,9 @@ def parse_table_hints(form: Mapping[str, str], snapshot: CountySnapshot) -> Tabl
         raise BadFormError(_("没有这个村，请在单子里选。"))
     if item and item not in snapshot.config.catalogue.versions:
         raise BadFormError(_("没有这个公开项目，请在单子里选。"))
-    slug = next((slug for slug, title in scheme_titles(snapshot).items() if title == name), name)
-    if slug and not _is_stem(f"2026--{slug}"):
-        raise BadFormError(_("本县没有登记这个名称，请告诉县管理员。同一期的另一份，写 2、3 就行。"))
+    slug = typed_slug(name, (versions[-1] for versions in snapshot.config.catalogue.versions.values()), item)
+    if slug is None:
+        raise BadFormError(_("这个名称不能用：补贴的名称最多 30 个字。同一期的另一份，写 2、3 就行。"))
     return TableHints(village, item, parse_period(period), slug)
 
 

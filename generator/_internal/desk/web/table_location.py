@@ -48,7 +48,7 @@ class TablePath:
     @property
     def title(self) -> str:
         """Return the title that a clerk sees."""
-        scheme = self.item.schemes.get(self.slug, self.slug)
+        scheme = self.item.scheme_named(self.slug) or self.slug
         if self.slug.isdecimal():
             scheme = numbered_subject(self.item, self.slug)
         return " ".join(

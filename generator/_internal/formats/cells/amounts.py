@@ -11,6 +11,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.system.lazy_regex import lazy_regex
 
+MOST_DECIMALS = 8
 NOTHING = ("-", "--", "---", "—", "——", "–", "/", "\\", "无", "〇", "没有")
 _AMOUNT = lazy_regex(
     r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|人民币)?(?P<minus2>[-−+])?"
@@ -93,7 +94,8 @@ def written(number: Decimal, field: Field) -> str | None:
         return str(int(number)) if number == number.to_integral_value() else None
     step = field.step
     if step is not None and number % step:
-        return None
+        text = f"{number.normalize():f}"
+        return text if field.may_be_finer and number_form(field).fullmatch(text) else None
     if step is not None and is_money(field):
         return f"{number.quantize(step):f}" if number else f"{Decimal(0).quantize(step):f}"
     number = number.normalize()
@@ -102,12 +104,12 @@ def written(number: Decimal, field: Field) -> str | None:
 
 def number_form(field: Field) -> re.Pattern[str]:
     """Return the plain decimal that ``field`` accepts: ASCII digits, no exponent, no separators."""
-    return _number_form(field.type, field.step)
+    return _number_form(field.type, field.finest)
 
 
 @lru_cache(maxsize=64)
 def _number_form(kind: str, step: Decimal | None) -> re.Pattern[str]:
-    fraction = r"(?:\.[0-9]{1,8})?"
+    fraction = rf"(?:\.[0-9]{{1,{MOST_DECIMALS}}})?"
     if kind == "integer":
         fraction = ""
     elif step is not None and step == Decimal(1).scaleb(int(step.as_tuple().exponent)):

@@ -175,8 +175,9 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
     if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
     result = written(number * scale, column)
-    if result is None and cell.is_rounded:
-        result = _as_displayed(cell, number * scale, scale, column)
+    is_finer = result is None or (column.step is not None and number * scale % column.step)
+    if is_finer and cell.is_rounded:
+        result = _as_displayed(cell, number * scale, scale, column) or result
     if result is None:
         step = _ONE if column.type == "integer" else column.step
         return CellProblem("sheet-decimals", cell.text, {"step": step})

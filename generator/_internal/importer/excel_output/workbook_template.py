@@ -141,7 +141,7 @@ def _format(column: Field) -> str:
     if column.type == "integer":
         return "0"
     if column.type == "number":
-        decimals = -int(column.step.as_tuple().exponent) if column.step is not None else 0
+        decimals = -int(column.finest.as_tuple().exponent) if column.finest is not None else 0
         return "0." + "0" * decimals if decimals > 0 else "General"
     # As text: 001 stays 001, and no long number loses its tail.
     return "@"

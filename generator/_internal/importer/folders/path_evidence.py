@@ -69,7 +69,7 @@ def path_findings(
         if "sheet-scheme-conflict" not in codes and _is_other_item(
             component, unexplained, draft, asked, index
         ):
-            title = draft.item.schemes.get(draft.slug, draft.item.title)
+            title = draft.item.scheme_named(draft.slug) or draft.item.title
             yield Finding.of("sheet-path-conflict", place, name=component.name, read=title)
 
 
@@ -82,7 +82,8 @@ def _words_of(draft: ParsedTable) -> set[str]:
         if column.role == "account"
         for value in column.constraints.get("enum", ())
     )
-    return {item.name, item.title, draft.slug, *item.called, *item.schemes.values(), *values, "存款"}
+    schemes = (item.scheme_named(draft.slug), *item.schemes.values())
+    return {item.name, item.title, draft.slug, *item.called, *schemes, *values, "存款"}
 
 
 def _unknown_in(component: PathPart, words: set[str], draft: ParsedTable) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import field
+from datetime import date
 from decimal import Decimal
 from pathlib import PurePath
 
@@ -20,6 +21,7 @@ from generator._internal.importer.recognise.published_rows import Cells
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
+from generator._internal.model.resource import Resource
 from generator._internal.model.village import Village
 from generator._internal.tables.cell_findings import FindingFactory
 
@@ -33,8 +35,8 @@ class ImportContext:
     the previous period's closing balances, ``earlier`` an item's existing rows up to a period. ``answers``
     returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
     the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
-    returns the row numbers of a table, named by its stem, that other records point to, and ``slugs`` those
-    of the stored files of a period. ``names_books`` tells if a village's ledgers name entity and account,
+    returns the row numbers of a table, named by its stem, that other records point to, and ``stored`` the
+    files of a period by their slugs. ``names_books`` tells if a village's ledgers name entity and account,
     ``is_unclassified`` whether a period is on record without categories. ``published`` returns the
     stored rows of an item by day.
     """
@@ -53,7 +55,10 @@ class ImportContext:
     usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
     rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
     referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda _village, _item, _stem: ()
-    slugs: Callable[[Village, DisclosureItem, Period], Collection[str]] = lambda _village, _item, _period: ()
+    stored: Callable[[Village, DisclosureItem, Period], Mapping[str, Resource]] = (
+        lambda _village, _item, _period: {}
+    )
+    today: date = date.max
     names_books: Callable[[Village, DisclosureItem], bool] = lambda _village, _item: True
     is_unclassified: Callable[[Village, DisclosureItem, Period], bool] = lambda _village, _item, _period: (
         False

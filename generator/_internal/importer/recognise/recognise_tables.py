@@ -20,6 +20,7 @@ from generator._internal.importer.recognise.identity.recognise_item import (
     likely_items,
     recognise_item,
 )
+from generator._internal.importer.recognise.identity.scheme_names import list_of_other_item
 from generator._internal.importer.recognise.identity.sheet_evidence import with_checked_evidence
 from generator._internal.importer.recognise.identity.stated_scheme import with_scheme_columns
 from generator._internal.importer.recognise.identity.table_identity import (
@@ -88,6 +89,9 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         facts: dict[str, Any] = {"items": likely, **error.facts}
         result.findings.append(sheet.reporter.finding(error.code, **facts))
         return
+    item = county_index.items[name][-1]
+    if other := list_of_other_item(item, [*top_texts, grid.name, sheet.stem], grid, county_index):
+        name, slug = other[0], sheet.asked.slug or other[1]
     latest = county_index.items[name][-1]
     if latest.is_document:
         result.findings.append(sheet.reporter.finding("sheet-item-document", item=latest.title))

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date, timedelta
-from decimal import Decimal
 from functools import cache
 from pathlib import Path
 
 from generator._internal.checks.calendar.obligations import least_display, nil_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import ImportedTable, ImportReport
-from generator._internal.importer.recognise.identity.stated_scheme import UNKNOWN_SCHEME
+from generator._internal.importer.recognise.identity.stated_scheme import UNKNOWN_SCHEME, repeats
 from generator._internal.importer.register.edit_register import Statement, StatementError, with_statement
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import register_path
@@ -71,18 +70,12 @@ def plan_displays(
 def _require_no_twin(table: ImportedTable, package: Package) -> None:
     """Raise StatementError where a list that gained or lost its scheme's name would be published twice."""
     draft = table.draft
-    person, amount = map(draft.item.schema.name_of, ("person", "amount"))
-    if table.state != ImportState.NEW or person is None or amount is None:
-        return
-    paid = {(record.cells[person], Decimal(record.cells[amount] or 0)) for record in draft.records}
-    for other in package.of_item(draft.item.name):
-        if other.period == draft.period and not (other.slug and draft.slug) and len(other.table):
-            shared = paid & set(zip(other.table.column(person), other.table.column(amount), strict=True))
-            if 2 * len(shared) > len(paid):
-                text = _(
-                    "这份名单多数行和 {path} 相同。是它的更正，请照它写补贴的名字；是另一份的，请加 --replace"
-                )
-                raise StatementError(text.format(path=other.path))
+    for other in package.of_item(draft.item.name) if table.state == ImportState.NEW else ():
+        if other.period == draft.period and not (other.slug and draft.slug) and repeats(draft, other):
+            text = _(
+                "这份名单多数行和 {path} 相同。是它的更正，请照它写补贴的名字；是另一份的，请加 --replace"
+            )
+            raise StatementError(text.format(path=other.path))
 
 
 def _require_same_list(table: ImportedTable, package: Package) -> None:

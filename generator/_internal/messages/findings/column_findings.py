@@ -21,6 +21,12 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         in_sheet=N_("请加一列写明这个数；这一列就是的，把表头改成本表的列名"),
         example='表.xlsx 第 2 行「年租金」 | heading=租金(元/月) | doubt=是每月的数 | column=年租金 | typed="租金(元/月)"',
     ),
+    "sheet-monthly-roll": Wording(
+        N_("「{heading}」是每月的数，这份名单收作这一期里最近一个月的"),
+        N_("要公开整期发了多少，请加一列「月数」或「{column}」"),
+        "warning",
+        example="低保名单.csv 第 1 行「金额」 | heading=月保障金额 | column=金额",
+    ),
     "sheet-area-converted": Wording(
         N_("「{heading}」里按{unit}写的数，已经换算成{expected}"),
         N_("请核对"),

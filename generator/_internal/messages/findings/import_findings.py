@@ -667,6 +667,12 @@ SHEETS: dict[str, Wording] = {
         in_sheet=N_("几种混在一起的，请分开交；是登记过的一种，请照那个名字写；是新的一种，请告诉县里"),
         example="名单.csv | item=补贴发放 | known=高龄津贴 | name=农机购置补贴 | schema=schemas/subsidy.yaml",
     ),
+    "sheet-scheme-withheld": Wording(
+        N_("「{name}」只公开合计，不显示姓名：县里还没有确认这个名称不透露病情或家境"),
+        N_("可以显示姓名的，请县管理员在 {schema} 的 schemes 里加一行「代号: {name}」，名单不用重交"),
+        "warning",
+        example="名单.csv | name=透析补助 | schema=schemas/subsidy.yaml",
+    ),
     "sheet-words-unknown": Wording(
         N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),
         N_("是的，加 --map 标题:{words}=照收，写着同样的字的表都照收；不是的，请挪走"),

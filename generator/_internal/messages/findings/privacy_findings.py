@@ -15,10 +15,12 @@ _NO_NAME_AT_DESK = N_("请把姓名写成「某某」；认错了或确需公开
 _MASK = N_("请整列改用同一种写法，或删去这一列")
 MOVE_LIST = N_(
     "请运行 cunwu import --display 这个文件：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
+    "是补贴汇总的，要有户数或人数，不写姓名，只用数据字典里的列。"
     "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
 )
 MOVE_NAMED_LIST = N_(
     "请运行 cunwu import --display {file} ：名单会移到不公开的仓库，写好承诺和公示期，再提交即可。"
+    "是补贴汇总的，要有户数或人数，不写姓名，只用数据字典里的列。"
     "已经推送出去的，请管理员用 cunwu privacy purge --file 清除历史"
 )
 

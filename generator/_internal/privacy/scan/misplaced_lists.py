@@ -16,6 +16,7 @@ from generator._internal.config.yaml_document import read_yaml
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
+from generator._internal.model.item import Field, TableSchema
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
@@ -58,6 +59,10 @@ class PublicFolders:
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), None)
         if item is None:
             return name != _REGISTER and name.endswith(_TABLES) and self._has_headings(name, read() or b"")
+        if name.endswith(".csv") and (totals := self._totals_schema(item)):
+            from generator._internal.privacy.scan.named_totals import lists_persons
+
+            return lists_persons(read() or b"", totals)
         if not self._private_schema(item):
             return name.endswith(_TABLES) and self._is_in_place_of(item, name, read() or b"")
         if name.endswith(COMMITMENT_SUFFIX):
@@ -71,6 +76,20 @@ class PublicFolders:
             return {}
         newest = max(map(_mapping, versions), key=lambda schema: _disclosure(schema, "valid_from"))
         return newest if _disclosure(newest, "private") == "true" else {}
+
+    def _totals_schema(self, item: str) -> TableSchema | None:
+        """Return the columns of the totals that a list's folder also holds, for that folder or their own."""
+        hosts = (
+            name
+            for name, texts in self._schemas.items()
+            if b"also_holds" in texts[-1] and item.encode() in texts[-1]
+        )
+        for host in hosts:
+            guest = _disclosure(self._private_schema(host), "also_holds")
+            if item in (host, guest) and guest in self._schemas and not self._private_schema(guest):
+                fields = _mapping(self._schemas[guest][-1]).get("fields") or ()
+                return TableSchema(tuple(_field(one) for one in fields if isinstance(one, dict)))
+        return None
 
     def _is_in_place_of(self, item: str, name: str, content: bytes) -> bool:
         """Return whether a public item's file has a column of persons that the item does not have."""
@@ -112,6 +131,11 @@ def _mapping(content: bytes) -> Mapping[str, Any]:
 def _disclosure(schema: Mapping[str, Any], key: str) -> str:
     section = schema.get("disclosure")
     return str(section.get(key, "")) if isinstance(section, dict) else ""
+
+
+def _field(written: Mapping[str, Any]) -> Field:
+    name, kind, role, unit = (str(written.get(key, "")) for key in ("name", "type", "role", "unit"))
+    return Field(name, kind, {}, role, unit, aliases=tuple(map(str, written.get("aliases") or ())))
 
 
 def _headings(schema: Mapping[str, Any], role: str) -> Iterator[str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -25,7 +25,7 @@ from generator._internal.privacy.allowed_in_pages import page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import Leak
+from generator._internal.privacy.leaks import PERSON_LIST, Leak
 from generator._internal.privacy.redact.clean_own_file import shown_content
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
@@ -59,6 +59,8 @@ class PrivacyGate:
         use_models(config.settings.ocr_models)
         self._allowlist: Allowlist = load_allowances(config.root)
         self._day = day
+        guests = (config.catalogue.guest_of(one.name) for one in config.catalogue.latest() if one.is_private)
+        self._totals = {guest.name: guest.schema for guest in guests if guest}
         self._contacts = {township.folder: township.contacts for township in townships}
 
     def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
@@ -80,7 +82,14 @@ class PrivacyGate:
         if register and isinstance(content := register.read(), bytes):
             where = register.display_path, village.folder, self._config
             leaks += self._not_allowed(listed_name_leaks(notes_in(content), *where, Severity.WARNING))
-        return leaks
+        return leaks + self._not_allowed(self._named_totals(files))
+
+    def _named_totals(self, files: VillageFiles) -> Iterator[Leak]:
+        for file in (file for file in files.files if file.item in self._totals):
+            from generator._internal.privacy.scan.named_totals import names_persons
+
+            if isinstance(content := file.read(), bytes) and names_persons(content, self._totals[file.item]):
+                yield Leak(file.display_path, PERSON_LIST, Severity.ERROR)
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return the leaks in the county's settings, theme, schemas and own pages.

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from functools import cache
+from functools import cache, lru_cache
 from itertools import repeat
 from operator import is_
 from typing import Any
@@ -228,16 +228,17 @@ def _interleave(fragments: Sequence[str | Sequence[str]], count: int) -> list[st
     return interleaved
 
 
-def places_of(field: Field) -> int | None:
+def places_of(field: Field, values: Sequence[Any] = ()) -> int | None:
     """Return how many decimals a number column shows, or None for as many as were written."""
     if field.type == "integer":
         return 0
     if field.step is not None:
-        return _places_in(str(field.step))
+        finer = (value for value in values if value and value % field.step) if field.may_be_finer else ()
+        return max(map(_places_in, (str(field.step), *(str(value.normalize()) for value in finer))))
     return None
 
 
-@cache
+@lru_cache(maxsize=256)
 def _places_in(step: str) -> int:
     return max(0, -int(Decimal(step).as_tuple().exponent))
 
@@ -254,6 +255,7 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
         decimals = places_of(field)
         if texts and (from_texts := _format_from_texts(values, texts, decimals)) is not None:
             return from_texts
+        decimals = places_of(field, values)
         format_spec = ",f" if decimals is None else f",.{decimals}f"
         return ["" if value is None else format(value, format_spec) for value in values]
     is_enum = "enum" in field.constraints
@@ -319,7 +321,7 @@ def format_cell(field: Field, value: Any) -> str:
     if isinstance(value, date):
         return day(value)
     if field.is_numeric and (field.type != "integer" or field.unit):
-        decimals = places_of(field)
+        decimals = places_of(field, [value])
         return f"{value:,f}" if decimals is None else f"{value:,.{decimals}f}"
     return translate_term(str(value)) if "enum" in field.constraints else str(value)
 

@@ -19,7 +19,12 @@ def home_subjects(village_data: VillageData, ledger: str | None) -> Iterator[tup
         return
     for name, icon, fact, items in (
         (_("财务"), "book", None, (ledger or "finance", "finance_summary")),
-        (_("补贴"), "care", payment_lists.home_fact(village_data), ("subsidy", "welfare_list")),
+        (
+            _("补贴"),
+            "care",
+            payment_lists.home_fact(village_data),
+            ("subsidy", "subsidy_totals", "welfare_list"),
+        ),
         (_("选举"), "vote", election_answers.home_fact(village_data), ("election",)),
         (translate_term("村规民约"), "rules", editions.home_fact(village_data), ("village_rules",)),
     ):

@@ -91,7 +91,7 @@ def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
         village_data, village_data.items.get("subsidy") or village_data.items.get("welfare_list", ())
     )
     if not lists:
-        return None
+        return _totals_fact(village_data)
     newest = max(lists, key=lambda one: (bool(_last_day(village_data, one)), one.period))
     total = list_total(newest)
     title = newest.as_part(newest.subject)
@@ -104,6 +104,16 @@ def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
     last = _last_day(village_data, newest)
     when = _("名单公示到{day}").format(day=last) if last else newest.period.title
     return fact, _("待更正") if newest.is_held_back else when, village_data.resource_url(newest)
+
+
+def _totals_fact(village_data: VillageData) -> tuple[str, str, str] | None:
+    for newest in reversed(begun(village_data, village_data.items.get("subsidy_totals", ()))):
+        money = newest.item.schema.name_of("amount")
+        if money and not newest.is_held_back and not has_doubtful_total(newest):
+            total = _yuan(sum(newest.table.amounts(money), ZERO))
+            fact = _("{title}共 {total}").format(title=newest.as_part(_("补贴")), total=total)
+            return fact, newest.period.title, village_data.resource_url(newest)
+    return None
 
 
 def names_with_working(table: Table) -> Mapping[str, list[str]]:

@@ -10,6 +10,7 @@ from generator._internal.checks.books.phrases.household_names import group_of, h
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.village_books import Books
 from generator._internal.model.resource import Resource
+from generator._internal.model.schemes import slug_of, spelt_name
 from generator._internal.model.table import ERASED, ZERO
 
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额")
@@ -37,6 +38,8 @@ class ListEntry:
 def scheme_of(resource: Resource) -> str:
     """Return the slug of a list's scheme, which farmland-2 shares with farmland."""
     slug, schemes = resource.slug, resource.item.schemes
+    if name := spelt_name(slug):
+        return slug_of(name, schemes)
     known = (scheme for scheme in schemes if slug.startswith(scheme))
     return slug if slug in schemes else next(known, slug.rstrip("0123456789").removesuffix("-"))
 

@@ -80,7 +80,7 @@ class RateBelowStandard(CountyRedFlag[Standard | Paid]):
         for at, entries in paid_rates(books).items():
             quantity = sum((one.quantity for one in entries), ZERO)
             amount = sum((one.amount for one in entries), ZERO) if at.is_derived else at.rate * quantity
-            titled = at._replace(scheme=entries[-1].resource.item.schemes.get(at.scheme, at.scheme))
+            titled = at._replace(scheme=entries[-1].resource.item.scheme_named(at.scheme) or at.scheme)
             yield Paid(titled, len(entries), quantity, amount, self._draft(at, entries))
 
     def _draft(self, at: Rate, entries: Sequence[ListEntry]) -> Flag:

@@ -53,7 +53,7 @@ def posting_notices(
             for line in register
             if (line.item, line.stem) == (record.item.name, record.stem)
         ]
-        if text := names_text(record.item, lines, today):
+        if text := names_text(record.item, table.location.slug, lines, today):
             names.append(_("签字以后，{title}：{names}").format(title=table.location.title, names=text))
             display = display_of(lines, today)
             if record.is_on_display and (display is None or (display.posted_from or today) > today):

@@ -20,8 +20,10 @@ def display_of(lines: Sequence[Publication], today: date) -> Publication | None:
     return None
 
 
-def names_text(item: DisclosureItem, lines: Sequence[Publication], today: date) -> str:
+def names_text(item: DisclosureItem, slug: str, lines: Sequence[Publication], today: date) -> str:
     """Return how long the site shows a list's names; "" where the posting makes no difference."""
+    if item.withholds(slug):
+        return _("这一项只公开合计，姓名不显示。")
     if not item.is_private or item.names_during == item.names_after:
         return ""
     line = display_of(lines, today)

@@ -214,7 +214,7 @@ def review_of(
         tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
         checked=opening.checked,
         doubted=opening.doubted,
-        names=names_text(item, lines_of(package, location), today),
+        names=names_text(item, location.slug, lines_of(package, location), today),
         unchecked=opening.unchecked,
         rows=rows,
         unusual=unusual_in(

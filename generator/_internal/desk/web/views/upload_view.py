@@ -30,6 +30,7 @@ from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
+from generator._internal.model.schemes import spelt_name
 from generator._internal.tables.cell_findings import HIDDEN, TO_CORRECT, CellFinding
 from generator._internal.tables.rows.row_records import Record
 
@@ -142,7 +143,7 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
         state, kind = _("已经交了，或不交了"), "same"
     detail = "，".join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
     title = " ".join(
-        (draft.village.name, draft.period.title, draft.item.schemes.get(draft.slug, draft.item.title))
+        (draft.village.name, draft.period.title, draft.item.scheme_named(draft.slug) or draft.item.title)
     )
     proof = None if upload.document is not None else proof_of(table, upload)
     rows = len(draft.records)
@@ -261,7 +262,7 @@ def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
     hints, titles = imported.upload.hints_of(tab.file, tab.sheet), scheme_titles(imported.snapshot)
     choices = next(filter(None, (found.finding.facts.get("choices") for found in tab.findings)), "")
     periods = tuple(map(Period.parse, str(choices).split()))
-    name = titles.get(hints.slug, hints.slug)
+    name = titles.get(hints.slug) or spelt_name(hints.slug) or hints.slug
     is_asked = any(map(is_about_identity, tab.findings))
     return IdentityView(hints, is_asked, spoken_period(hints.period), name, tuple(titles.values()), periods)
 

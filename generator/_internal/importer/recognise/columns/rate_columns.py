@@ -18,6 +18,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_plan import BlockDraft
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
+MONTHLY_ROLL = "sheet-monthly-roll"
 _UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天]"
 _PER = lazy_regex(rf"(?:[/每]|(?<=/.)[·.*•]?)({_UNITS})|([人户亩月])均")
 _BY_MONTH, _STATED_RATE = lazy_regex("月(?![份数初末底度])"), lazy_regex("单位:?万?元([/每].{1,6})")
@@ -32,7 +33,7 @@ _BY_YEAR = lazy_regex("[每按/]年|一年一|(?<![半两二三四五六七八�
 _YEARS = lazy_regex("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
 _BY_SIZE = lazy_regex("(?:[/每按]|元一)(平方米|平米|公顷|[亩间台])")
 _PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
-_MONTHLY_SUM = lazy_regex(r"月保障金额?(?:\(元\))?")
+_MONTHLY_SUM = lazy_regex(r"月.*金额?(?:\(元\))?")
 _OF_THE_YEAR = lazy_regex("[本当]年|年度|[0-9]年")
 _REPAID = lazy_regex(
     "已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|还了"
@@ -70,14 +71,18 @@ def _is_answered(draft: BlockDraft, label: HeadingLabel, denominators: set[str])
 
 
 def place_monthly_sum(draft: BlockDraft) -> None:
-    """Read 月保障金 as the amount of a list for one month that has no other; ask in a longer one."""
+    """Read 月保障金 as the amount of a list for one month that has no other.
+
+    A longer period is narrowed to a month, or asked about where the item has no lists by month.
+    """
     label, schema = draft.in_role("standard"), draft.vocabulary.schema
     if label is None or not draft.is_of_payments or draft.span is None:
         return
     if draft.in_role("amount") or draft.in_role("quantity") or not _MONTHLY_SUM.fullmatch(label.text):
         return
     column = schema.field_named(str(schema.name_of("amount")))
-    if draft.span_word != "月":
+    item, is_longer = draft.answers.item, draft.span_word != "月"
+    if is_longer and not (item and item.takes("month")):
         _ask_if_rate(draft, label, column, {"月"})
         return
     household_sizes = {
@@ -90,7 +95,11 @@ def place_monthly_sum(draft: BlockDraft) -> None:
     may_be_rate = bool(household_sizes - {1}) and len(set(draft.cells.figures(label).values())) == 1
     if not may_be_rate and not draft.vocabulary.is_confirmed(label.upper, label.lower):
         draft.take(label, column)
-        draft.say("sheet-heading-likely", label, column.name, column=column.name)
+        draft.say(
+            MONTHLY_ROLL if is_longer else "sheet-heading-likely", label, column.name, column=column.name
+        )
+    elif is_longer:
+        _ask_if_rate(draft, label, column, {"月"})
 
 
 def doubt_amounts(draft: BlockDraft) -> None:

@@ -8,12 +8,15 @@ from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary, is_serial
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import longest_names
+from generator._internal.formats.csv_text import format_csv
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     UnidentifiedTableError,
     item_of,
 )
+from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
+from generator._internal.privacy.scan.named_totals import lists_persons
 from generator._internal.tables.heading.header_rows import Heading, best_heading
 
 # Rows among which the heading of a form is looked for.
@@ -51,6 +54,12 @@ def recognise_item(
 def headings_identify(county_index: CountyIndex, grid: Grid, village: Village, name: str) -> bool:
     """Return whether a sheet's headings alone show that it is of the item ``name``."""
     return _by_headings(county_index, _fitting(county_index, grid, village, county_index.items)) == (name, "")
+
+
+def holds_totals(grid: Grid, item: DisclosureItem) -> bool:
+    """Return whether a sheet would pass the guard as a table of ``item``, the totals of lists."""
+    content = format_csv([cell.text for cell in row] for row in grid.rows).encode()
+    return not lists_persons(content, item.schema)
 
 
 def _by_headings(
@@ -103,8 +112,11 @@ def _fitting(
 ) -> list[tuple[int, Heading, str]]:
     """Return score, heading and name of each item whose columns match the sheet's, best first."""
     found = []
+    totals = {versions[-1].also_holds for versions in county_index.items.values() if versions[-1].is_private}
     for name in names:
         latest = county_index.items[name][-1]
+        if name in totals and not holds_totals(grid, latest):
+            continue
         if latest.is_document or (village is not None and village.kind not in latest.applies_to):
             continue
         vocabulary = Vocabulary(latest.schema)

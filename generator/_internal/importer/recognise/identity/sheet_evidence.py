@@ -18,14 +18,16 @@ from generator._internal.formats.cells.quoting import quoted
 from generator._internal.formats.cells.title_dates import as_quoted, longest_names, written_time
 from generator._internal.importer.recognise.identity.other_books import VOID, other_body
 from generator._internal.importer.recognise.identity.path_parts import GROUP, PathPart, read_part
+from generator._internal.importer.recognise.identity.scheme_names import OF_A_LIST, PAYMENT
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where, texts_around
 from generator._internal.importer.recognise.identity.sheet_wording import with_checked_wording
-from generator._internal.importer.recognise.identity.stated_scheme import with_stated_scheme
+from generator._internal.importer.recognise.identity.stated_scheme import by_scheme
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     foreign_namesake,
     villages_in,
 )
+from generator._internal.importer.recognise.identity.table_period import with_one_month
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.frozen import frozen
@@ -40,9 +42,8 @@ _SIGNER = lazy_regex(
 )
 _SEALED = lazy_regex("民委员会|村村委会|合作社|章")
 _NOT_FINAL = lazy_regex(rf"(?:^|[(,:]|[本此该]表)已?({VOID}|草稿|样表|征求意见稿)(?:$|[),。!0-9])")
-_PAYMENT = "补贴|津贴|补助|补偿|救助|奖补|直补|奖励|(?<![资现])金(?!额)"
-_SCHEME = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{_PAYMENT})")
-_SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{_PAYMENT}|(?=发放|名单|花?名册|清册|公示))")
+_SCHEME = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT})")
+_SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT}|{OF_A_LIST})")
 _PLACES = lazy_regex("^.*(?:县|镇|乡|街道|(?<!农)村|社区|组)")
 _SO_FAR = lazy_regex("截[至止]")
 _OF_ANY_LIST = ("补贴津贴补助救助", "资金", "人员", "对象", "农户", "关于", "领取", "享受")
@@ -73,15 +74,15 @@ def with_checked_evidence(
 ) -> list[ParsedTable]:
     """Return the drafts of one sheet, each with an error for what the sheet's texts contradict."""
     sheet, checked = _Sheet(grid, drafts, tables, context, context.context.directory), []
-    for unnamed, texts in zip(drafts, texts_around(drafts, grid, tables, context), strict=True):
-        draft = with_stated_scheme(unnamed, texts, context)
+    unnamed = zip(drafts, texts_around(drafts, grid, tables, context), strict=True)
+    for draft, texts in (named for one, around in unnamed for named in by_scheme(one, around, grid, context)):
         checks = (_other_village, _other_owner, _other_time, _other_scheme, _not_final)
         firsts = (next(check(draft, texts, sheet), None) for check in checks)
         found = [*draft.findings, *filter(None, firsts)]
         codes = {finding.finding.code for finding in found}
         found += (f for f in _column_conflicts(draft, texts, sheet) if f.finding.code not in codes)
         spanned = _with_span(replace(draft, findings=tuple(found)), texts, sheet)
-        checked.append(with_checked_wording(spanned, texts, grid, context))
+        checked.append(with_one_month(with_checked_wording(spanned, texts, grid, context), context))
     return checked
 
 
@@ -223,10 +224,11 @@ def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
 
 
 def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> Iterator[CellFinding]:
-    scheme, index = draft.item.schemes.get(draft.slug), sheet.index
-    if scheme is None:
+    scheme, index = normalise_label(draft.item.scheme_named(draft.slug)), sheet.index
+    if not scheme:
         return
     schemes = {name for versions in index.items.values() for name in versions[-1].schemes.values()}
+    general = [word for one in index.items.values() if (own := one[-1].open_schemes) for word in own.general]
     is_confirmed = False
     for text in texts:
         if text.is_name and is_confirmed:
@@ -234,7 +236,7 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         if text.is_note or (text.label and not text.is_of_scheme):
             continue
         value = text.value.replace(draft.item.title, " ") if scheme in draft.item.title else text.value
-        named = longest_names(value, schemes)
+        named = longest_names(value, {scheme, *schemes})
         is_confirmed = is_confirmed or scheme in named
         rest = _PLACES.sub("", sheet.read(text).rest).replace(draft.item.title, "补贴发放")
         # Beside the scheme's own name, only what is joined to it is another one.
@@ -243,9 +245,9 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         found = (
             match[0] for segment in segments if scheme not in segment and (match := pattern.search(segment))
         )
-        words = (scheme, draft.item.title, *_OF_ANY_LIST)
+        words = (scheme, draft.item.title, *_OF_ANY_LIST, *general)
         unknown = (name for name in found if len(read_part(name, index).unknown(words)) > 1)
-        if other := next((name for name in named if name != scheme), "") or next(unknown, ""):
+        if other := next((name for name in named if name not in scheme), "") or next(unknown, ""):
             yield sheet.finding("sheet-scheme-conflict", text, scheme=scheme, other=quoted(other))
 
 

@@ -10,6 +10,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import DisclosureItem
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.heading.split_tables import SheetTable
 from generator._internal.tables.rows.row_kinds import RowKind, role_of
@@ -81,7 +82,7 @@ class SheetText:
     @property
     def is_of_scheme(self) -> bool:
         """Return whether the label announces what is paid."""
-        return _OF_SCHEME.search(self.label) is not None
+        return self.where is Where.COLUMN or _OF_SCHEME.search(self.label) is not None
 
 
 def texts_around(
@@ -112,7 +113,7 @@ def texts_around(
         titles = _texts(grid, table.title_rows or tables[0].title_rows, Where.TITLE)
         # Who signs below the last table signs for all.
         last = [text for text in lines[-1] if table is not tables[-1] and not text.is_of_time]
-        yield [*titles, *lines[number or 0], *last, *_columns(grid, table, rows), *names]
+        yield [*titles, *lines[number or 0], *last, *_columns(grid, table, rows, draft.item), *names]
 
 
 def _other_rows(grid: Grid, table: SheetTable, entries: set[int]) -> Iterator[int]:
@@ -133,9 +134,15 @@ def _texts(grid: Grid, rows: Iterable[int], where: Where) -> Iterator[SheetText]
                     label = ""
 
 
-def _columns(grid: Grid, table: SheetTable, rows: Sequence[int]) -> Iterator[SheetText]:
+def heads_schemes(label: str, item: DisclosureItem) -> bool:
+    """Return whether the column below a normalised heading names what is paid."""
+    headings = item.open_schemes.headings if item.open_schemes else ()
+    return bool(_OF_SCHEME.search(label)) or label.lower().replace("_", "") in map(normalise_label, headings)
+
+
+def _columns(grid: Grid, table: SheetTable, rows: Sequence[int], item: DisclosureItem) -> Iterator[SheetText]:
     """Yield each value of a column that names what is paid."""
     for heading in table.heading.labels:
-        if _OF_SCHEME.search(label := normalise_label(heading.text)):
+        if heads_schemes(label := normalise_label(heading.text), item):
             values = {normalise_label(grid.rows[row][heading.column].text): row for row in reversed(rows)}
             yield from (SheetText(Where.COLUMN, v, label, row, heading.column) for v, row in values.items())

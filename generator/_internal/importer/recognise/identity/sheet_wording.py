@@ -75,7 +75,7 @@ def with_checked_wording(
     subject: set[str] = set()
     doubts: dict[str, SheetText] = {}
     for number, text in enumerate((*describing, *outer)):
-        parsed, is_outer = read_part(_without_county(text.value, index), index), number >= len(describing)
+        parsed, is_outer = read_part(without_county(text.value, index), index), number >= len(describing)
         particular = _uncovered(
             parsed.rest, [_OF_SPLIT_TABLES.finditer(parsed.rest), *_found(_names(draft), parsed.rest)]
         )
@@ -100,7 +100,7 @@ def with_checked_wording(
     return replace(draft, findings=findings, subject=frozenset(subject))
 
 
-def _without_county(text: str, index: CountyIndex) -> str:
+def without_county(text: str, index: CountyIndex) -> str:
     """Return ``text`` without the county's name, and the province and city before it."""
     name = re.escape(normalise_label(index.name))
     return re.sub(f"(?:^.{{2,3}}省)?(?:(?:^|(?<=省)).{{2,3}}[市州])?{name}", "-", text) if name else text
@@ -125,7 +125,7 @@ def _names(draft: ParsedTable) -> set[str]:
     groups = {normalise_label(record.cells[group]) for record in draft.records} if group else set()
     groups |= {name.removesuffix("组") for name in groups}
     # 竹园组 has lost 竹园 if a village is called so.
-    return {item.name, item.title, draft.slug, item.schemes.get(draft.slug, ""), *groups, " 组"}
+    return {item.name, item.title, draft.slug, item.scheme_named(draft.slug), *groups, " 组"}
 
 
 def _unknown(rest: str, draft: ParsedTable) -> list[str]:
@@ -133,11 +133,12 @@ def _unknown(rest: str, draft: ParsedTable) -> list[str]:
     roles = ("account", "entity", "category") if item.layout == "statement" else ("account", "entity")
     values = (v for f in item.schema.fields if f.role in roles for v in f.constraints.get("enum", ()))
     # Names get shortened: 耕地补贴.
-    names = (item.title, item.schemes.get(draft.slug, ""))
+    names = (item.title, item.scheme_named(draft.slug))
     bigrams = (name[start : start + 2] for name in names for start in range(len(name) - 1))
     of_kind = _OF_PAYMENTS if item.schema.name_of("person") else _OF_STATES
     patterns = (_OF_SPLIT_TABLES, _HARMLESS, _OF_BOOKS if item.layout == "ledger" else of_kind)
-    words = (*_names(draft), *item.called, *item.schemes.values(), *values, *bigrams)
+    general = item.open_schemes.general if item.open_schemes else ()
+    words = (*_names(draft), *general, *item.called, *item.schemes.values(), *values, *bigrams)
     return _uncovered(rest, [*(pattern.finditer(rest) for pattern in patterns), *_found(words, rest)])
 
 
@@ -177,7 +178,7 @@ def _questions(
         if answers.given.get((_TOPIC, words)) == _TAKE:
             answers.learn(_TOPIC, words, _TAKE)
         elif answers.answer(_TOPIC, words) != _TAKE:
-            item = draft.item.schemes.get(draft.slug, draft.item.title)
+            item = draft.item.scheme_named(draft.slug) or draft.item.title
             message_args = {
                 "words": HIDDEN if is_personal else words,
                 "village": draft.village.name,

@@ -1,61 +1,160 @@
-"""Takes the scheme of a list, such as which subsidy it pays, from the column or label that states it."""
+"""Takes the scheme of a list, such as its subsidy, from the column, title or name that states it."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from decimal import Decimal
+from itertools import islice
 from string import digits
 
-from generator._internal.formats.cells.grid import column_name
+from generator._internal.formats.cells.grid import Grid, column_name
+from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.importer.account.cell_dispositions import CellSpan, Disposition
+from generator._internal.importer.recognise.identity.path_parts import read_part
+from generator._internal.importer.recognise.identity.scheme_names import name_in
 from generator._internal.importer.recognise.identity.sheet_texts import SheetText, Where
 from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import N_, _
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import is_slug
+from generator._internal.model.resource import Resource
+from generator._internal.model.schemes import slug_of, spelt_name
+from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.tables.cell_findings import SkippedKind
+from generator._internal.tables.rows.row_records import Record
 
 UNKNOWN_SCHEME = "sheet-scheme-unknown"
 _IN_TITLE = N_("名单的名字，写在网页的标题上")
 
 
-def with_stated_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: SheetContext) -> ParsedTable:
+def by_scheme(
+    draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: SheetContext
+) -> Iterator[tuple[ParsedTable, Sequence[SheetText]]]:
+    """Yield a draft for each scheme that a table pays, with the texts that speak of it."""
+    imported = {index for block in draft.columns for index in block.values()}
+    texts = [text for text in texts if not (text.where is Where.COLUMN and text.column in imported)]
+    cells = [text for text in texts if text.where is Where.COLUMN]
+    # A row that names none may belong to any.
+    is_mixed = len(cells) > 1 and len(_columns(cells)) == 1 and all(cell.value for cell in cells)
+    if not is_mixed or draft.item.open_schemes is None or sheet.asked.slug or sheet.name.slug:
+        yield _named(draft, texts, grid, sheet), texts
+        return
+    slugs = {cell.value: _slug(_name(cell, draft.item, grid, sheet), draft.item) for cell in cells}
+    parts: dict[str, list[Record]] = {}
+    for record in draft.records:
+        value = normalise_label(grid.rows[record.row][cells[0].column or 0].text)
+        parts.setdefault(slugs[value], []).append(record)
+    counter = draft.item.schema.rows.counter
+    for number, (slug, records) in enumerate(parts.items()):
+        own = [text for text in texts if text not in cells or slugs[text.value] == slug]
+        # A gap in the numbers would show who is on another list too.
+        numbered = (
+            replace(one, cells=one.cells | {counter: first.cells[counter]}) if counter else one
+            for one, first in zip(records, draft.records, strict=False)
+        )
+        part = replace(
+            draft, slug="", records=tuple(numbered), claims=(), skipped=() if number else draft.skipped
+        )
+        yield _named(part, own, grid, sheet), own
+
+
+def repeats(draft: ParsedTable, stored: Resource) -> bool:
+    """Return whether most rows of a list are those of a ``stored`` one; of an expired one, its totals."""
+    person, amount = map(draft.item.schema.name_of, ("person", "amount"))
+    if person is None or amount is None:
+        return False
+    paid = [(record.cells[person], Decimal(record.cells[amount] or 0)) for record in draft.records]
+    if stored.is_forgotten and stored.commitment:
+        return stored.commitment.totals.get(amount) == sum(money for _person, money in paid)
+    shared = set(paid) & set(zip(stored.table.column(person), stored.table.column(amount), strict=True))
+    return 2 * len(shared) > len(set(paid))
+
+
+def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: SheetContext) -> ParsedTable:
     """Return a draft under the one scheme that its sheet states, or with the finding that it loses it."""
     item = draft.item
-    imported = {index for block in draft.columns for index in block.values()}
-    stated = [
-        text
-        for text in texts
-        if text.is_of_scheme and text.value and not (text.where is Where.COLUMN and text.column in imported)
-    ]
-    if not item.schemes or not stated:
+    if not item.schemes:
         return draft
-    slugs = {next((slug for slug, name in item.schemes.items() if name in text.value), "") for text in stated}
-    slug = slugs.pop() if len(slugs) == 1 else ""
-    if slug and (draft.slug == slug or _may_be_named(draft, slug, sheet)):
-        named = _without_column_reminder(draft, stated)
-        skipped = (
-            replace(one, why=_(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
-            if one.column in _columns(stated)
-            else one
-            for one in draft.skipped
-        )
-        return replace(named, slug=slug, skipped=tuple(skipped))
-    if slug or draft.slug in item.schemes:
-        return draft  # a contradiction has its own finding
-    names = "、".join(sorted({text.value for text in stated}))
-    person = item.schema.name_of("person")
+    stated = [text for text in texts if text.is_of_scheme and text.value]
+    names = {_name(text, item, grid, sheet) for text in stated} - {""}
+    if not names and item.open_schemes:
+        titles = (text for text in texts if not (text.label or text.is_note or text.where is Where.LINE))
+        names = set(islice(filter(None, (_name(text, item, grid, sheet) for text in titles)), 1))
+    slugs = {_slug(name, item) for name in names}
+    slug = _place(draft, slugs.pop() if len(slugs) == 1 else "", sheet)
+    name, person = spelt_name(slug), item.schema.name_of("person")
     persons = {record.cells[person] for record in draft.records if person} - {""}
-    finding = sheet.reporter.finding(
-        UNKNOWN_SCHEME,
-        stated[0].row,
-        stated[0].column,
-        name=replace(sheet.reporter, hides_all=any(one in names for one in persons)).shown(names),
-        item=item.title,
-        known="、".join(item.schemes.values()),
-        schema=item.source,
+    # No later scan reads a name that is spelt in a path.
+    is_personal = any(one in text for one in persons for text in (name, *names))
+    is_unfit = bool(name) and (is_personal or sheet.context.hides(name) or not is_slug(slug))
+    is_lost = len(slugs) > 1 or not all(_slug(one, item) for one in names)
+    if is_unfit or (is_lost and not item.scheme_named(slug)):
+        finding = sheet.reporter.finding(
+            UNKNOWN_SCHEME,
+            *((stated[0].row, stated[0].column) if stated else (None, None)),
+            name=replace(sheet.reporter, hides_all=is_personal).shown("、".join(sorted(names)) or name),
+            item=item.title,
+            known="、".join(item.schemes.values()),
+            schema=item.source,
+        )
+        findings = (*_without_column_reminder(draft, stated).findings, finding)
+        return replace(draft, slug="" if is_unfit else slug, findings=findings)
+    if item.withholds(slug):
+        finding = sheet.reporter.finding("sheet-scheme-withheld", name=name, schema=item.source)
+        draft = replace(draft, findings=(*draft.findings, finding))
+    return replace(_understood(draft, stated) if item.scheme_named(slug) else draft, slug=slug)
+
+
+def _name(text: SheetText, item: DisclosureItem, grid: Grid, sheet: SheetContext) -> str:
+    index = sheet.context.directory
+    if text.where is Where.COLUMN:
+        written = " ".join(grid.rows[text.row or 0][text.column or 0].text.split())
+        return written if written.isascii() else "".join(read_part(written, index).rest.split())
+    name = name_in(text.value, item, index, is_title=text.where is Where.TITLE)
+    return name or (text.value if text.label else "")
+
+
+def _slug(name: str, item: DisclosureItem) -> str:
+    """Return the slug of a scheme: that of a listed one which the name only words at greater length."""
+    listed = [slug for slug, title in item.schemes.items() if title in name]
+    if item.open_schemes is None or not name:
+        return listed[0] if listed else ""
+    if len(listed) == 1 and not may_state_facts(name.partition(item.schemes[listed[0]])[0]):
+        return listed[0]
+    return slug_of(name, item.schemes)
+
+
+def _place(draft: ParsedTable, stated: str, sheet: SheetContext) -> str:
+    """Return the slug to store a list under. One that is stored keeps its own, or it would count twice."""
+    item, given = draft.item, sheet.asked.slug or sheet.name.slug
+    stored = sheet.context.stored(draft.village, item, draft.period)
+    slug = draft.slug or stated
+    if spelt_name(stated) and given not in stored.keys() - {""}:
+        if given and not item.scheme_named(given):
+            slug = f"{given}-{stated}"
+        elif not given and item.scheme_named(draft.slug) in spelt_name(stated):
+            slug = stated
+    if slug in stored:
+        return slug
+    if slug in item.schemes and (spelt := slug_of(item.schemes[slug], {})) in stored:
+        return spelt
+    if given or "" not in stored:
+        return slug
+    if item.open_schemes is None:
+        return draft.slug
+    return "" if repeats(draft, stored[""]) else slug
+
+
+def _understood(draft: ParsedTable, stated: Sequence[SheetText]) -> ParsedTable:
+    skipped = (
+        replace(one, why=_(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
+        if one.column in _columns(stated)
+        else one
+        for one in draft.skipped
     )
-    draft = _without_column_reminder(draft, stated)
-    return replace(draft, findings=(*draft.findings, finding))
+    return replace(_without_column_reminder(draft, stated), skipped=tuple(skipped))
 
 
 def with_scheme_columns(spans: Iterable[CellSpan], drafts: Sequence[ParsedTable]) -> Iterator[CellSpan]:
@@ -69,12 +168,6 @@ def with_scheme_columns(spans: Iterable[CellSpan], drafts: Sequence[ParsedTable]
             span.disposition is Disposition.LEFT_OUT and (span.sheet, column_name(span.column)) in columns
         )
         yield replace(span, disposition=Disposition.UNDERSTOOD, why=why) if is_read else span
-
-
-def _may_be_named(draft: ParsedTable, slug: str, sheet: SheetContext) -> bool:
-    """Return whether a draft may take ``slug``: a list stored without one would then be counted twice."""
-    stored = sheet.context.slugs(draft.village, draft.item, draft.period)
-    return not draft.slug and (slug in stored or "" not in stored)
 
 
 def _columns(stated: Sequence[SheetText]) -> set[str]:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.columns.rate_columns import MONTHLY_ROLL
 from generator._internal.importer.recognise.identity.table_identity import UnidentifiedTableError, years_in
 from generator._internal.importer.recognise.import_context import SheetContext
-from generator._internal.importer.recognise.parsed_table import date_field
+from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.village import Village
@@ -36,10 +38,18 @@ def with_whole_year(
     year = Period.holding(time.span[0], "year") if time.span else None
     if year is None or time.span != (year.start, year.end) or not item.yearly or not item.period_kind:
         return time
-    stored = (sheet.context.slugs(village, item, part) for part in year.parts(item.period_kind) if village)
+    stored = (sheet.context.stored(village, item, part) for part in year.parts(item.period_kind) if village)
     if sheet.name.period == year or (slug in item.yearly and not any(slug in slugs for slugs in stored)):
         return TableTime(year, None, year.start.year)
     return time
+
+
+def with_one_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
+    """Return a roll of monthly sums under one month: in a longer period they would read as all it paid."""
+    if all(one.finding.code != MONTHLY_ROLL for one in draft.findings):
+        return draft
+    day = max(draft.period.start, min(draft.period.end, sheet.context.today))
+    return replace(draft, period=Period.holding(day, "month"))
 
 
 def require_kind(item: DisclosureItem, time: TableTime, titles: Sequence[str] = ()) -> None:

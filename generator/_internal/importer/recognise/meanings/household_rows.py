@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.identity.sheet_texts import heads_schemes
 from generator._internal.importer.recognise.item_reading import ItemReading
 from generator._internal.messages import _
 from generator._internal.model.item import TableSchema
@@ -129,9 +130,9 @@ def _rows_with_repeated_name(
         name = _BRACKETED.sub("", normalise_label(record.cells.get(person, "")))
         if not name or _MASKED.search(name):
             continue
-        village = record.village or reading.plan.villages.get(record.row, "")
         earlier = seen.setdefault(
-            (name, village, *(record.cells.get(column, "") for column in distinguishing)), []
+            (name, *_list_of(reading, record), *(record.cells.get(column, "") for column in distinguishing)),
+            [],
         )
         numbers = reading.texts(record, _IDENTIFIES) if earlier else {}
         same = next((r for r in earlier if not _differ(numbers, reading.texts(r, _IDENTIFIES))), None)
@@ -150,10 +151,18 @@ def _rows_with_repeated_number(
     for record in reading.records:
         number = "".join(reading.texts(record, _HOUSEHOLD_NUMBER_HEADING).values())
         if number and not _MASKED.search(number) and record.cells.get(measure) != "人":
-            village = record.village or reading.plan.villages.get(record.row, "")
-            earlier = first.setdefault((number, village, record.cells.get(group, "")), record)
+            earlier = first.setdefault(
+                (number, *_list_of(reading, record), record.cells.get(group, "")), record
+            )
             if earlier is not record:
                 yield _position(record), _("这一行和第 {line} 行是同一个户号").format(line=earlier.row + 1)
+
+
+def _list_of(reading: ItemReading, record: Record) -> tuple[str, ...]:
+    """Return the village and the scheme that a row names: each has a list of its own."""
+    cells, labels = reading.grid.rows[record.row], reading.table.heading.labels
+    schemes = (cells[label.column].text for label in labels if heads_schemes(label.text, reading.item))
+    return record.village or reading.plan.villages.get(record.row, ""), *schemes
 
 
 def _differ(first: Mapping[HeadingLabel, str], other: Mapping[HeadingLabel, str]) -> bool:

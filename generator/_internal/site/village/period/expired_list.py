@@ -21,7 +21,9 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
     if totals is None:
         return ()
     obligation = village_data.obligations.get(resource.path)
-    if obligation is None or obligation.state is ObligationStatus.UNPOSTED:
+    if resource.item.withholds(resource.slug):
+        reason = _("这一项只公开合计，姓名不显示。")
+    elif obligation is None or obligation.state is ObligationStatus.UNPOSTED:
         reason = _("这份名单没有在公示，姓名不显示。")
     elif obligation.display is None:
         reason = _("登记簿里没有写这份名单公示到哪一天，所以姓名不显示。")

@@ -1,0 +1,79 @@
+"""Finds the name of a scheme in a title or a file's name, and the item whose list it is."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.importer.recognise.identity.path_parts import GROUP, read_part
+from generator._internal.importer.recognise.identity.recognise_item import TITLE_ROWS, holds_totals
+from generator._internal.importer.recognise.identity.sheet_texts import heads_schemes
+from generator._internal.importer.recognise.identity.sheet_wording import without_county
+from generator._internal.importer.recognise.identity.table_identity import CountyIndex
+from generator._internal.model.item import DisclosureItem
+from generator._internal.model.period import is_slug
+from generator._internal.model.schemes import slug_of, without_words
+from generator._internal.privacy.detectors.detect_personal_data import detect
+from generator._internal.system.lazy_regex import lazy_regex
+
+PAYMENT = "补贴|津贴|补助|补偿|救助|奖补|直补|奖励|(?<![资现])金(?!额)"
+OF_A_LIST = "(?=发放|名单|花?名册|清册|公示)"
+_START = r"(?:[村居]?民?委员?会|关于|发放|领取|享受)*+"
+_PAID = lazy_regex(rf"{_START}((?:[^\W_](?:[^\W_]|[、“”]|\(\w+\))*)?(?:{PAYMENT}))")
+_LISTED = lazy_regex(rf"{_START}([^\W_]+?){OF_A_LIST}")
+
+
+def typed_slug(text: str, items: Iterable[DisclosureItem], chosen: str) -> str | None:
+    """Return the slug for a slug or a scheme's name that a clerk typed; None if it can be neither."""
+    if not text or is_slug(text):
+        return text
+    items = list(items)
+    listed = {slug: name for item in items for slug, name in item.schemes.items()}
+    slug = slug_of(text, listed)
+    is_open = any(item.open_schemes for item in items if chosen in ("", item.name))
+    is_name = is_open and len(text) > 1 and text[0].isalnum() and is_slug(slug) and not detect(text)
+    return slug if slug in listed or is_name else None
+
+
+def name_in(text: str, item: DisclosureItem, index: CountyIndex, *, is_title: bool) -> str:
+    """Return what a text says is paid; "" if it says no more than 补贴.
+
+    Files are called anything, so only a title can name a scheme without a word of payment.
+    """
+    rest = GROUP.sub(" ", read_part(without_county(text, index), index).rest)
+    match = _PAID.search(rest) or (_LISTED.search(rest) if is_title else None)
+    return match[1] if match and len(_particular(match[1], item, index)) > 1 else ""
+
+
+def list_of_other_item(
+    item: DisclosureItem, texts: Iterable[str], grid: Grid, index: CountyIndex
+) -> tuple[str, str] | None:
+    """Return the item and slug of mere totals, or of a scheme with an item of its own, as 低保 has."""
+    if item.open_schemes is None:
+        return None
+    if item.also_holds in index.items and holds_totals(grid, index.items[item.also_holds][-1]):
+        return item.also_holds, ""
+    others = [one[-1] for one in index.items.values() if one[-1].schemes and one[-1].name != item.name]
+    values = "、".join(_column_values(grid, item))
+    for text in [values] if values else map(normalise_label, texts):
+        for other in (other for other in others if other.is_private):
+            words = [word for word in (other.title, *other.schemes.values(), *other.called) if word in text]
+            if words and not _particular(without_county(text, index), item, index, words):
+                slugs = [slug for slug, name in other.schemes.items() if name in text]
+                return other.name, slugs[0] if len(slugs) == len(words) == 1 else ""
+        if name_in(text, item, index, is_title=False):
+            break
+    return None
+
+
+def _particular(text: str, item: DisclosureItem, index: CountyIndex, known: Iterable[str] = ()) -> str:
+    general = item.open_schemes.general if item.open_schemes else ()
+    return without_words(read_part(text, index).unknown(()), (*general, *known))
+
+
+def _column_values(grid: Grid, item: DisclosureItem) -> Iterator[str]:
+    for number, row in enumerate(grid.rows[:TITLE_ROWS], 1):
+        for column, cell in enumerate(row):
+            if heads_schemes(normalise_label(cell.text), item):
+                yield from sorted({below[column].text for below in grid.rows[number:]} - {""})

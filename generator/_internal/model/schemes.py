@@ -1,0 +1,57 @@
+"""Schemes that no schema lists: the slug that spells such a name, and whether the name is harmless.
+
+The name is in the path, in Punycode as in a Chinese host name. So history, log and register know it, and it
+outlives the list.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+_MARK = "xn--"
+_TO_FULL_WIDTH = 0xFEE0
+
+
+class OpenSchemes(NamedTuple):
+    """The ``headings`` of a column that names the scheme, and the words of which names are made.
+
+    ``general`` words name no scheme; ``harmless`` ones reveal nothing about those who are paid.
+    """
+
+    headings: tuple[str, ...]
+    general: tuple[str, ...]
+    harmless: tuple[str, ...]
+
+    def is_harmless(self, name: str) -> bool:
+        """Return whether every word of a name is known to be harmless."""
+        return not without_words(name, (*self.general, *self.harmless))
+
+
+def without_words(name: str, words: Iterable[str]) -> str:
+    """Return the letters of ``name`` that belong to none of ``words``."""
+    known = map(re.escape, sorted(words, key=len, reverse=True))
+    return re.sub("|".join((*known, r"[\W\d_]")), "", name, flags=re.IGNORECASE)
+
+
+def slug_of(name: str, listed: Mapping[str, str]) -> str:
+    """Return the slug under which ``name`` is ``listed``, or else the one that spells it."""
+    name = unicodedata.normalize("NFKC", name)
+    for slug, title in listed.items():
+        if unicodedata.normalize("NFKC", title) == name:
+            return slug
+    # Punycode leaves ASCII as it is, and a slug may hold no capitals or punctuation.
+    wide = re.sub("(?![a-z0-9])[!-~]", lambda sign: chr(ord(sign[0]) + _TO_FULL_WIDTH), name)
+    return _MARK + "-".join(wide.split()).encode("punycode").decode()
+
+
+def spelt_name(slug: str) -> str:
+    """Return the name that ``slug`` spells; "" for any other slug."""
+    spelt = slug.partition(_MARK)[2]
+    try:
+        name = spelt and spelt.encode().decode("punycode").replace("-", " ")
+    except UnicodeError:
+        return ""
+    return unicodedata.normalize("NFKC", name) if name.isprintable() else ""

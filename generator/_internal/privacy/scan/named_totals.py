@@ -1,0 +1,41 @@
+"""Finds persons in what is headed as a table of totals."""
+
+from __future__ import annotations
+
+import re
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import TableSchema
+from generator._internal.privacy.detectors.fact_words import may_state_facts
+from generator._internal.privacy.detectors.find_names import find_names
+from generator._internal.privacy.detectors.person_names import is_person
+from generator._internal.records.totals_table import is_count, totals_rows
+from generator._internal.tables.heading.footers import is_footer
+
+# A name in Latin letters is known only by the lack of these.
+_PAID = re.compile(
+    "(?i)[补贴助偿奖金费保款计]|subsid|allowance|grant|pension|pay|compensat|assist|benefit|total"
+)
+
+
+def lists_persons(content: bytes, schema: TableSchema) -> bool:
+    """Return whether a file is no table of totals by ``schema``, or names a person."""
+    return totals_rows(content, schema) is None or names_persons(content, schema)
+
+
+def names_persons(content: bytes, schema: TableSchema) -> bool:
+    """Return whether a table of totals names a person other than those who sign it."""
+    for row in totals_rows(content, schema) or ():
+        counts = [re.sub(r"\D", "", text) for field, text in row if field and is_count(field)]
+        if row and is_footer(row[0][1]):
+            continue
+        if any(_holds_name(normalise_label(text)) for _field, text in row):
+            return True
+        leads = [text for field, text in row if field and field.role == "lead"]
+        if "1" in counts and not all(_PAID.search(text) or may_state_facts(text) for text in leads):
+            return True
+    return False
+
+
+def _holds_name(text: str) -> bool:
+    return not is_footer(text) and bool(find_names(text) or (is_person(text) and {"某", "*"} & set(text)))

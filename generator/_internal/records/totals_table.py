@@ -1,0 +1,38 @@
+"""Tells a table of totals from a list of persons, in whose folder it may lie. In doubt it is a list."""
+
+from __future__ import annotations
+
+import csv
+import io
+from itertools import zip_longest
+
+from generator._internal.formats.cells.header_names import SERIAL, Vocabulary
+from generator._internal.formats.csv_layout import find_heading
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.model.item import Field, TableSchema
+from generator._internal.model.list_commitment import COUNTED_UNITS
+
+
+def is_count(field: Field) -> bool:
+    """Return whether a column counts households or persons."""
+    return field.unit in COUNTED_UNITS or field.role == "count"
+
+
+def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | None, str]]] | None:
+    """Return the filled cells around the heading, each with its column; None if these are no totals.
+
+    Every heading must be one of ``schema``, and one of them a count.
+    """
+    text = decode_or_none(content) or ""
+    try:
+        separator, start = find_heading(text) or (",", 0)
+        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True))
+    except csv.Error:
+        return None
+    labels = [label.strip() for label in rows.pop(start)] if rows else []
+    fields = list(map(Vocabulary(schema).field_called, labels))
+    unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}
+    if unknown - {"", *SERIAL} or not any(map(is_count, filter(None, fields))):
+        return None
+    paired = (zip_longest(fields if number >= start else (), row) for number, row in enumerate(rows))
+    return [[(field, cell.strip()) for field, cell in row if cell and cell.strip()] for row in paired]

@@ -1,0 +1,109 @@
+"""Any subsidy is filed under its own name, and shows names only if that name is harmless."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.support.git.first_records import VILLAGE, NewCounty
+
+PAID = "姓名,组,金额\n张大山,一组,500\n李秀英,二组,350\n"
+TOTALS = "补贴项目,户数,金额\n稻谷补贴,20,1000\n农村低保,3,234\n"
+PLACE = ("--village", "柳树村", "--item", "subsidy", "--period", "2026Q3")
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> NewCounty:
+    return NewCounty(tmp_path)
+
+
+def display(county: NewCounty, text: str, *options: str, name: str = "名单") -> str:
+    file = county.root.parent / f"{name}.csv"
+    file.write_text(text, "utf-8")
+    return county.run("import", "--display", str(file), *PLACE, *options)
+
+
+def site_text(county: NewCounty, pattern: str = "**/*.*") -> str:
+    county.commit()
+    county.run("build")
+    return "".join(path.read_text("utf-8", "replace") for path in county.root.glob(f"site/liushu/{pattern}"))
+
+
+def lists(county: NewCounty) -> list[Path]:
+    return sorted(county.root.parent.glob("county-private/content/**/*.csv"))
+
+
+@pytest.mark.parametrize(
+    ("name", "title", "options", "said"),
+    [
+        ("名单", "柳树村村委会关于2026年油菜种植补贴发放的公示", (), "油菜种植补贴：承诺已写好，姓名"),
+        ("2026年玉米生产者补贴名单", "", (), "玉米生产者补贴：承诺已写好，姓名"),
+        ("惠农补贴名单", "", (), "补贴发放：承诺已写好，姓名"),
+        ("名单", "", ("--slug", "HIV care"), "HIV care：承诺已写好，网上只有合计"),
+        ("名单", "透析补助发放表", ("--slug", "2"), "透析补助：承诺已写好，网上只有合计"),
+        ("名单", "失能老人高龄津贴发放表", (), "失能老人高龄津贴：承诺已写好，网上只有合计"),
+        ("名单", "低保户电费补贴发放表", (), "低保户电费补贴：承诺已写好，网上只有合计"),
+        ("名单", "柳树村农村低保金发放表", (), "低保：承诺已写好，姓名"),
+    ],
+)
+def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, options, said):
+    assert f"第三季度 {said}" in display(county, f"{title}\n{PAID}", *options, name=name)
+
+
+def test_an_unknown_scheme_shows_names_only_once_the_county_lists_it(county: NewCounty):
+    display(county, PAID, name="春风补助")
+    before = site_text(county)
+    schema = (county.root / "schemas/subsidy.yaml").read_text("utf-8")
+    county.write("schemas/subsidy.yaml", schema.replace("  schemes:\n", "  schemes:\n    wind: 春风补助\n"))
+
+    assert ("春风补助" in before, "850" in before, "张大山" in before) == (True, True, False)
+    assert "张大山" in site_text(county)
+    display(county, PAID.replace("350", "360"), name="春风补助")
+    assert len(lists(county)) == 1
+
+
+def test_a_list_of_several_schemes_becomes_one_for_each_numbered_anew(county: NewCounty):
+    display(county, "姓名,补贴项目,金额\n张大山,高龄津贴,50\n张大山,稻谷补贴,70\n李秀英,高龄津贴,60\n")
+
+    assert {path.stem: path.read_text("utf-8").split()[1:] for path in lists(county)} == {
+        "2026Q3--elderly": ["001,,张大山,,,,50.00,", "002,,李秀英,,,,60.00,"],
+        "2026Q3--paddy-rice": ["001,,张大山,,,,70.00,"],
+    }
+
+
+def test_a_county_with_a_closed_list_of_schemes_refuses_another(county: NewCounty):
+    schema = (county.root / "schemas/subsidy.yaml").read_text("utf-8")
+    county.write("schemas/subsidy.yaml", re.sub(r"  open_schemes:\n(    .*\n)+", "", schema))
+    file = county.write("名单.csv", "姓名,组,补贴项目,金额\n张大山,一组,油菜补贴,50\n")
+
+    assert "sheet-scheme-unknown" in county.run("import", "--display", str(file), *PLACE, code=1)
+
+
+def test_monthly_sums_are_never_published_as_a_quarter_s(county: NewCounty):
+    said = display(county, PAID.replace("金额", "月保障金额"), "--as-of", "2026-08-20", name="低保名单")
+
+    assert "sheet-monthly-roll" in said
+    assert [path.parts[-2:] for path in lists(county)] == [("welfare_list", "2026-08--dibao.csv")]
+
+
+def test_fine_rates_and_committed_totals_are_shown_as_written(county: NewCounty):
+    display(county, "姓名,面积,标准,金额\n张大山,2.125,75.6213,160.70\n", name="稻谷补贴")
+    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", TOTALS)
+
+    shown = site_text(county, "subsidy*/*/index.html")
+
+    assert [figure for figure in (">2.125<", ">75.6213<", "1,234") if figure not in shown] == []
+
+
+def test_totals_are_imported_as_totals(county: NewCounty):
+    county.run("import", str(county.write("汇总.csv", TOTALS)), *PLACE)
+
+    assert (county.root / VILLAGE / "subsidy_totals/2026Q3.csv").is_file()
+
+
+def test_a_name_among_totals_is_an_error_without_the_hook_too(county: NewCounty):
+    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", TOTALS.replace("农村低保", "张大山"))
+
+    assert "private-person-list" in county.run("check", code=1)
