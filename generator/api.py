@@ -355,12 +355,14 @@ class RecordTable:
     def to_pandas(self) -> Any:
         """Return the rows as a pandas DataFrame; money stays ``Decimal``, so that sums are exact."""
         self._warn_if_unreliable()
-        return import_module("pandas").DataFrame(dict(self.resource.table.values))
+        table = self.resource.table
+        return import_module("pandas").DataFrame({name: table.written_words(name) for name in table.values})
 
     def to_polars(self) -> Any:
         """Return the rows as a polars DataFrame."""
         self._warn_if_unreliable()
-        columns = {name: list(cells) for name, cells in self.resource.table.values.items()}
+        table = self.resource.table
+        columns = {name: list(table.written_words(name)) for name in table.values}
         return import_module("polars").DataFrame(columns, strict=False)
 
     def _warn_if_unreliable(self) -> None:

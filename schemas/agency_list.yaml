@@ -4,7 +4,7 @@ description: 村（社区）承接的公共服务和代办政务服务事项：�
 fields:
   - {name: 序号, type: integer, example: "1", role: number, constraints: {required: true, unique: true, minimum: "1"}}
   - {name: 事项, type: string, example: 养老保险待遇资格认证代办, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 代办政务服务, role: category, constraints: {required: true, enum: [公共服务, 代办政务服务]}}
+  - {name: 类别, type: string, example: 代办政务服务, role: category, words: [公共服务, 代办政务服务], constraints: {required: true}}
   - {name: 委托部门, type: string, example: 县人力社保局, constraints: {required: true}}
   - {name: 依据, type: string, example: 示范县人社〔2026〕3 号, constraints: {required: true, maxLength: 60}}
   - {name: 工作经费, type: number, unit: 元, step: "0.01", example: "3000.00", role: amount, constraints: {required: true, minimum: "0"}}

@@ -3,7 +3,7 @@ title: 农业社会组织
 description: 农民技术协会、合作社和用水户协会：登记情况、会员、产品和提供的服务
 fields:
   - {name: 组织, type: string, example: 示范县柑橘种植协会青石分会, role: lead, constraints: {required: true, unique: true, maxLength: 60}}
-  - {name: 类型, type: string, example: 农民技术协会, role: category, constraints: {required: true, enum: [农民技术协会, 农民专业合作社, 农业服务中心, 用水户协会, 其他]}}
+  - {name: 类型, type: string, example: 农民技术协会, role: category, words: [农民技术协会, 农民专业合作社, 农业服务中心, 用水户协会, 其他], constraints: {required: true}}
   - {name: 登记, type: string, example: 镇备案, constraints: {required: true, enum: [民政登记, 市场监管登记, 镇备案, 未登记]}}
   - {name: 统一社会信用代码, type: string, example: 51999900MA0001018B, aliases: [信用代码], constraints: {maxLength: 18}}
   - {name: 产品, type: string, example: 柑橘, constraints: {maxLength: 40}}

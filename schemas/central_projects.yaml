@@ -4,7 +4,7 @@ description: 中央财政支持社会组织的项目：中央资金、配套资�
 fields:
   - {name: 编号, type: string, example: Z01, constraints: {required: true, unique: true}}
   - {name: 项目, type: string, example: 山区老人助浴示范项目, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 社会服务试点, role: category, constraints: {required: true, enum: [发展示范, 社会服务试点, 社会工作服务示范, 人员培训示范]}}
+  - {name: 类别, type: string, example: 社会服务试点, role: category, words: [发展示范, 社会服务试点, 社会工作服务示范, 人员培训示范], constraints: {required: true}}
   - {name: 执行单位, type: string, example: 示范县溪畔养老服务中心, constraints: {required: true, maxLength: 60}}
   - {name: 统一社会信用代码, type: string, example: 52999900MA00010856, constraints: {required: true, pattern: "[0-9A-Z]{18}"}}
   - {name: 总资金, type: number, unit: 元, step: "0.01", example: "400000.00", role: amount, constraints: {required: true, minimum: "0"}}

@@ -6,7 +6,7 @@ fields:
   - {name: 名称, type: string, example: 示范县清溪镇青石村集体经济组织, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 统一社会信用代码, type: string, example: N2999901MF2000017H, aliases: [信用代码], constraints: {required: true, pattern: "[0-9A-Z]{18}"}}
   - {name: 法定代表人, type: string, example: 甲某某, constraints: {required: true, maxLength: 20}}
-  - {name: 事由, type: string, example: 变更登记, role: category, constraints: {required: true, enum: [设立登记, 变更登记, 换证]}}
+  - {name: 事由, type: string, example: 变更登记, role: category, words: [设立登记, 变更登记, 换证], constraints: {required: true}}
   - {name: 登记机关, type: string, example: 示范县农业农村局, constraints: {required: true, maxLength: 40}}
   - {name: 有效期止, type: date, example: "2031-05-19"}
   - {name: 成员数, type: integer, unit: 人, example: "941", constraints: {minimum: "0"}}

@@ -6,7 +6,7 @@ fields:
   - {name: 日期, type: date, example: "2026-03-05", role: date, constraints: {required: true}}
   - {name: 基金, type: string, example: 河心微基金, role: series, constraints: {required: true, maxLength: 40}}
   - {name: 摘要, type: string, example: 沿街商户年捐, role: lead, aliases: [事由, 用途], constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 单位捐赠, role: category, constraints: {required: true, enum: [上年结转, 单位捐赠, 居民捐赠, 义卖义演, 收益返还, 财政配比, 利息, 项目资助, 困难帮扶, 管理费, 其他]}}
+  - {name: 类别, type: string, example: 单位捐赠, role: category, words: [上年结转, 单位捐赠, 居民捐赠, 义卖义演, 收益返还, 财政配比, 利息, 项目资助, 困难帮扶, 管理费, 其他], constraints: {required: true}}
   - {name: 捐入, type: number, unit: 元, step: "0.01", example: "3000.00", role: income, description: 冲销和退款写在原来的一栏，写成负数}
   - {name: 支出, type: number, unit: 元, step: "0.01", role: expense, description: 冲销和退款写在原来的一栏，写成负数}
   - {name: 结余, type: number, unit: 元, step: "0.01", example: "15000.00", role: balance, derived: true, constraints: {required: true}}
@@ -27,6 +27,7 @@ disclosure:
       say: "社区基金原有 {结余:opening}，收到 {捐入:sum}，支出 {支出:sum}，结余 {结余:closing}。"
       heading: 基金结余
       figure: "结余:closing"
+  proposed: {上年结转: [结转, 结余, 余额, 期初]}
   laws:
     running_balance: {by: [基金]}
     continuity: {by: [基金]}

@@ -3,7 +3,7 @@ title: 协商事项
 description: 协商过的事：谁提的、谁来商量、怎么说定、落实没有
 fields:
   - {name: 编号, type: string, example: "2026-01", constraints: {required: true, unique: true, pattern: "20[0-9]{2}-[0-9]{2}"}}
-  - {name: 类别, type: string, example: 公共事务和公益事业, role: category, constraints: {required: true, enum: [制度建设, 公共事务和公益事业, 村（居）务管理, 其他]}}
+  - {name: 类别, type: string, example: 公共事务和公益事业, role: category, words: [制度建设, 公共事务和公益事业, 村（居）务管理, 其他], constraints: {required: true}}
   - {name: 事项, type: string, example: 电动车充电棚建在哪里, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 提出, type: string, example: 四组村民八人, constraints: {required: true, maxLength: 200}}
   - {name: 参加方, type: string, example: 四组村民代表、供电所、村委会, constraints: {required: true, maxLength: 200}}

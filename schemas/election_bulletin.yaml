@@ -6,7 +6,7 @@ fields:
   - {name: 起, type: date, example: "2026-03-09", constraints: {required: true}}
   - {name: 止, type: date, example: "2026-03-15", role: date, constraints: {required: true}}
   - {name: 村, type: string, example: 青石村, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 阶段, type: string, example: 推选选举委员会, role: category, constraints: {required: true, enum: [准备, 推选选举委员会, 选民登记, 提名候选人, 投票选举, 另行选举, 交接备案]}}
+  - {name: 阶段, type: string, example: 推选选举委员会, role: category, words: [准备, 推选选举委员会, 选民登记, 提名候选人, 投票选举, 另行选举, 交接备案], constraints: {required: true}}
   - {name: 本周完成, type: string, example: 推选出选举委员会七人, constraints: {required: true, maxLength: 200}}
   - {name: 下周要做, type: string, example: 选民登记, constraints: {maxLength: 200}}
 primaryKey: [周, 村]

@@ -12,7 +12,7 @@ parts:
     title: 养老设施
     fields:
       - {name: 设施, type: string, example: 青石村互助养老站, role: lead, constraints: {required: true, maxLength: 40}}
-      - {name: 类型, type: string, example: 互助养老站, role: category, constraints: {required: true, enum: [居家养老服务中心, 互助养老站, 日间照料室, 助餐点]}}
+      - {name: 类型, type: string, example: 互助养老站, role: category, words: [居家养老服务中心, 互助养老站, 日间照料室, 助餐点], constraints: {required: true}}
       - {name: 面积, type: number, unit: 平方米, step: "0.01", example: "180.00", constraints: {minimum: "0"}}
       - {name: 可容纳, type: integer, unit: 人, example: "20", constraints: {minimum: "0"}}
       - {name: 运营, type: string, example: 村委会, constraints: {required: true}}
@@ -23,7 +23,7 @@ parts:
     title: 儿童设施
     fields:
       - {name: 设施, type: string, example: 青石村儿童之家, role: lead, constraints: {required: true, maxLength: 40}}
-      - {name: 类型, type: string, example: 儿童之家, role: category, constraints: {required: true, enum: [儿童之家, 四点半学堂, 儿童游乐场地]}}
+      - {name: 类型, type: string, example: 儿童之家, role: category, words: [儿童之家, 四点半学堂, 儿童游乐场地], constraints: {required: true}}
       - {name: 面积, type: number, unit: 平方米, step: "0.01", example: "60.00", constraints: {minimum: "0"}}
       - {name: 可容纳, type: integer, unit: 人, example: "25", constraints: {minimum: "0"}}
       - {name: 运营, type: string, example: 村妇联, constraints: {required: true}}

@@ -3,7 +3,7 @@ title: 院坝会堂屋会
 description: 在院坝、堂屋开的会：多少人来、提了几条、解决几条
 fields:
   - {name: 日期, type: date, example: "2026-05-12", role: date, constraints: {required: true}}
-  - {name: 形式, type: string, example: 院坝会, role: category, constraints: {required: true, enum: [院坝会, 堂屋会, 小组会, 坝坝会, 夜话]}}
+  - {name: 形式, type: string, example: 院坝会, role: category, words: [院坝会, 堂屋会, 小组会, 坝坝会, 夜话], constraints: {required: true}}
   - {name: 组, type: string, example: 三组, role: group, constraints: {required: true, maxLength: 30}}
   - {name: 谈什么, type: string, example: 村规民约怎么改, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 到会, type: integer, unit: 人, example: "34", constraints: {required: true, minimum: "0"}}

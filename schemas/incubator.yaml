@@ -3,7 +3,7 @@ title: 孵化中心社工站
 description: 孵化中心、社工站和社工室的场地、入驻组织、课程、培训和项目，末行合计
 fields:
   - {name: 站点, type: string, example: 县社会组织孵化中心, role: lead, constraints: {required: true, unique: true, maxLength: 40}}
-  - {name: 类型, type: string, example: 孵化中心, role: category, constraints: {enum: [孵化中心, 社工站, 社工室]}}
+  - {name: 类型, type: string, example: 孵化中心, role: category, words: [孵化中心, 社工站, 社工室]}
   - {name: 面积, type: number, unit: 平方米, step: "0.01", example: "620.00", constraints: {required: true, minimum: "0"}}
   - {name: 入驻组织, type: integer, unit: 家, example: "9", constraints: {required: true, minimum: "0"}}
   - {name: 课程讲座, type: integer, unit: 场, example: "12", constraints: {required: true, minimum: "0"}}

@@ -5,7 +5,7 @@ fields:
   - {name: 编号, type: string, example: P01, constraints: {required: true, unique: true}}
   - {name: 主体, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
   - {name: 名称, type: string, example: 有机肥, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 种类, type: string, example: 库存物资, role: category, constraints: {required: true, enum: [资金, 库存物资, 固定资产, 生物资产, 资源, 债权债务, 其他]}}
+  - {name: 种类, type: string, example: 库存物资, role: category, words: [资金, 库存物资, 固定资产, 生物资产, 资源, 债权债务, 其他], constraints: {required: true}}
   - {name: 计量单位, type: string, example: 袋, role: measure, constraints: {required: true, maxLength: 10}}
   - {name: 账面数, type: number, step: "0.01", example: "120", constraints: {required: true, minimum: "0"}}
   - {name: 核实数, type: number, step: "0.01", example: "118", constraints: {required: true, minimum: "0"}}

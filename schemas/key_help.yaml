@@ -4,9 +4,9 @@ description: 主动发现的困难情况何时研究、何时落实、何时办�
 fields:
   - {name: 编号, type: string, example: B-2026-01, constraints: {required: true, unique: true, pattern: "B-[0-9]{4}-[0-9]{2}"}}
   - {name: 发现日, type: date, example: "2026-02-10", role: date, constraints: {required: true}}
-  - {name: 发现途径, type: string, example: 网格走访, role: category, constraints: {required: true, enum: [网格走访, 本人申请, 邻里反映, 部门推送, 电话求助]}}
+  - {name: 发现途径, type: string, example: 网格走访, role: category, words: [网格走访, 本人申请, 邻里反映, 部门推送, 电话求助], constraints: {required: true}}
   - {name: 帮扶事项, type: string, example: 落实一名联系人，每周上门一次, role: lead, constraints: {required: true, maxLength: 80}}
-  - {name: 帮扶方式, type: string, example: 生活照料, constraints: {required: true, enum: [政策申请, 生活照料, 就业帮助, 就学帮助, 住房修缮, 应急救助, 其他]}}
+  - {name: 帮扶方式, type: string, example: 生活照料, words: [政策申请, 生活照料, 就业帮助, 就学帮助, 住房修缮, 应急救助, 其他], constraints: {required: true}}
   - {name: 责任, type: string, example: 村妇联, constraints: {required: true}}
   - {name: 研究日, type: date, example: "2026-02-12"}
   - {name: 落实日, type: date, example: "2026-02-14"}

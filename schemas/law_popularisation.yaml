@@ -12,7 +12,7 @@ parts:
     fields:
       - {name: 日期, type: date, example: "2026-03-15", role: date, constraints: {required: true}}
       - {name: 主题, type: string, example: 消费维权和假冒农资, role: lead, constraints: {required: true, maxLength: 60}}
-      - {name: 形式, type: string, example: 院坝会, role: category, constraints: {required: true, enum: [讲座, 院坝会, 道德讲堂, 居民论坛, 文艺演出, 法律咨询, 以案释法]}}
+      - {name: 形式, type: string, example: 院坝会, role: category, words: [讲座, 院坝会, 道德讲堂, 居民论坛, 文艺演出, 法律咨询, 以案释法], constraints: {required: true}}
       - {name: 主讲, type: string, example: 村法律顾问, constraints: {required: true}}
       - {name: 地点, type: string, example: 村委会坝子, constraints: {required: true}}
       - {name: 人次, type: integer, unit: 人次, example: "46", constraints: {required: true, minimum: "0"}}

@@ -4,7 +4,7 @@ description: 调解了哪类事、几天调成；不写当事人
 fields:
   - {name: 编号, type: string, example: "2026-01", constraints: {required: true, unique: true, pattern: "20[0-9]{2}-[0-9]{2,3}"}}
   - {name: 受理日, type: date, example: "2026-03-02", role: date, constraints: {required: true}}
-  - {name: 类型, type: string, example: 相邻用水, role: lead, constraints: {required: true, enum: [相邻用水, 地界, 家庭赡养, 邻里, 宅基地, 劳务报酬, 损坏赔偿, 其他]}}
+  - {name: 类型, type: string, example: 相邻用水, role: lead, words: [相邻用水, 地界, 家庭赡养, 邻里, 宅基地, 劳务报酬, 损坏赔偿, 其他], constraints: {required: true}}
   - {name: 调解员, type: string, example: 人民调解员、退休教师, constraints: {required: true, maxLength: 200}}
   - {name: 地点, type: string, example: 和事堂, constraints: {maxLength: 40}}
   - {name: 结果, type: string, example: 调成, role: category, constraints: {required: true, enum: [调成, 没有调成, 转送, 正在调]}}

@@ -20,7 +20,7 @@ parts:
     title: 微组织
     fields:
       - {name: 组织, type: string, example: 护河队, role: lead, constraints: {required: true, maxLength: 40}}
-      - {name: 类别, type: string, example: 环境, role: category, constraints: {required: true, enum: [环境, 助老, 助学, 文体, 调解, 其他]}}
+      - {name: 类别, type: string, example: 环境, role: category, words: [环境, 助老, 助学, 文体, 调解, 其他], constraints: {required: true}}
       - {name: 人数, type: integer, unit: 人, example: "18", constraints: {required: true, minimum: "0"}}
       - {name: 备案, type: string, example: 镇备案, constraints: {enum: [民政登记, 镇备案, 未备案]}}
     primaryKey: [组织]

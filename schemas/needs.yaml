@@ -4,9 +4,9 @@ description: 居民提出的需求从提出到立项、办结的经过，每一�
 fields:
   - {name: 编号, type: string, example: X-2026-01, constraints: {required: true, unique: true, pattern: "X-[0-9]{4}-[0-9]{2}"}}
   - {name: 提出日, type: date, example: "2026-01-14", role: date, constraints: {required: true}}
-  - {name: 来源, type: string, example: 入户走访, role: category, constraints: {required: true, enum: [入户走访, 议事会, 预约家访, 网上征集, 院坝会, 上级转来]}}
+  - {name: 来源, type: string, example: 入户走访, role: category, words: [入户走访, 议事会, 预约家访, 网上征集, 院坝会, 上级转来], constraints: {required: true}}
   - {name: 需求, type: string, example: 老街楼道晚上没有灯, role: lead, constraints: {required: true, maxLength: 80}}
-  - {name: 类别, type: string, example: 设施, constraints: {required: true, enum: [设施, 服务, 环境, 文体, 安全, 其他]}}
+  - {name: 类别, type: string, example: 设施, words: [设施, 服务, 环境, 文体, 安全, 其他], constraints: {required: true}}
   - {name: 涉及人数, type: integer, unit: 人, example: "210", constraints: {minimum: "0"}}
   - {name: 对应项目, type: string, example: 楼道声控灯, constraints: {maxLength: 40}}
   - {name: 立项日, type: date, example: "2026-02-26"}

@@ -5,7 +5,7 @@ fields:
   - {name: 编号, type: string, example: J01, constraints: {required: true, unique: true}}
   - {name: 主体, type: string, example: 村集体, role: entity, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
   - {name: 经费项目, type: string, example: 办公经费, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 来源, type: string, example: 财政, constraints: {required: true, enum: [财政, 集体, 捐赠, 其他]}}
+  - {name: 来源, type: string, example: 财政, words: [财政, 集体, 捐赠, 其他], constraints: {required: true}}
   - {name: 上期结转, type: number, unit: 元, step: "0.01", example: "0.00", role: opening, aliases: [上年结转, 期初余额], derived: true, constraints: {required: true, minimum: "0"}}
   - {name: 计划拨付, type: number, unit: 元, step: "0.01", example: "13500.00", aliases: [本期计划拨付], constraints: {required: true, minimum: "0"}}
   - {name: 实际到账, type: number, unit: 元, step: "0.01", example: "13500.00", role: income, aliases: [到账, 本期到账], description: 冲销和退款比本期的还多时写成负数, constraints: {required: true}}

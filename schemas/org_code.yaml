@@ -6,7 +6,7 @@ fields:
   - {name: 名称, type: string, example: 示范县清溪镇青石村村民委员会, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 统一社会信用代码, type: string, example: 54999901MF1000015G, aliases: [信用代码], constraints: {required: true, pattern: "[0-9A-Z]{18}"}}
   - {name: 法定代表人, type: string, example: 甲某某, constraints: {required: true, maxLength: 20}}
-  - {name: 事由, type: string, example: 换届变更, role: category, constraints: {required: true, enum: [首次赋码, 换届变更, 补选变更, 地址变更, 区划变更, 到期换证]}}
+  - {name: 事由, type: string, example: 换届变更, role: category, words: [首次赋码, 换届变更, 补选变更, 地址变更, 区划变更, 到期换证], constraints: {required: true}}
   - {name: 发证机关, type: string, example: 示范县民政局, constraints: {required: true, maxLength: 40}}
   - {name: 有效期止, type: date, example: "2031-05-11"}
   - {name: 状态, type: string, example: 有效, constraints: {enum: [有效, 已换发]}}

@@ -4,8 +4,8 @@ description: 群众提出的诉求，何时受理、谁承办、何时答复、�
 fields:
   - {name: 编号, type: string, example: Q-2026-001, constraints: {required: true, unique: true, pattern: "Q-[0-9]{4}-[0-9]{3}"}}
   - {name: 受理日, type: date, example: "2026-03-04", role: date, constraints: {required: true}}
-  - {name: 渠道, type: string, example: 来访, role: category, constraints: {required: true, enum: [来信, 来访, 电话, 微信, 网络, 院坝会, 入户走访]}}
-  - {name: 类别, type: string, example: 道路交通, constraints: {required: true, enum: [道路交通, 饮水灌溉, 环境卫生, 用电通信, 政策咨询, 公共设施, 财务, 其他]}}
+  - {name: 渠道, type: string, example: 来访, role: category, words: [来信, 来访, 电话, 微信, 网络, 院坝会, 入户走访], constraints: {required: true}}
+  - {name: 类别, type: string, example: 道路交通, words: [道路交通, 饮水灌溉, 环境卫生, 用电通信, 政策咨询, 公共设施, 财务, 其他], constraints: {required: true}}
   - {name: 诉求, type: string, example: 二组机耕道塌方，农机过不去, role: lead, constraints: {required: true, maxLength: 80}}
   - {name: 承办, type: string, example: 村委会, constraints: {required: true}}
   - {name: 限办日, type: date, example: "2026-03-07"}

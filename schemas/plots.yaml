@@ -4,7 +4,7 @@ description: 菜园地按户分配的总面积、每户面积和各户地块，�
 fields:
   - {name: 名称, type: string, example: 安置点菜园地分配, role: lead, constraints: {required: true, maxLength: 60}}
   - {name: 分配日, type: date, example: "2026-03-18", role: date, constraints: {required: true}}
-  - {name: 方式, type: string, example: 抽签, constraints: {required: true, enum: [抽签, 协商, 按序选择]}}
+  - {name: 方式, type: string, example: 抽签, words: [抽签, 协商, 按序选择], constraints: {required: true}}
   - {name: 可分面积, type: number, unit: 平方米, step: "0.01", example: "900.00", constraints: {required: true, minimum: "0"}}
   - {name: 户数, type: integer, unit: 户, example: "12", constraints: {required: true, minimum: "0"}}
   - {name: 每户面积, type: number, unit: 平方米, step: "0.01", example: "60.00", constraints: {required: true, minimum: "0"}}

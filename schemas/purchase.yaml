@@ -8,7 +8,7 @@ fields:
   - {name: 承接单位, type: string, example: 示范县溪畔养老服务中心, constraints: {required: true, maxLength: 60}}
   - {name: 承接类型, type: string, example: 社会组织, constraints: {enum: [社会组织, 企业, 事业单位]}}
   - {name: 统一社会信用代码, type: string, example: 52999900MA00010856, constraints: {required: true, pattern: "[0-9A-Z]{18}"}}
-  - {name: 购买方式, type: string, example: 公开招标, role: category, constraints: {required: true, enum: [公开招标, 竞争性磋商, 询价, 单一来源, 其他]}}
+  - {name: 购买方式, type: string, example: 公开招标, role: category, words: [公开招标, 竞争性磋商, 询价, 单一来源, 其他], constraints: {required: true}}
   - {name: 合同金额, type: number, unit: 元, step: "0.01", example: "180000.00", role: amount, constraints: {required: true, minimum: "0"}}
   - {name: 已付, type: number, unit: 元, step: "0.01", example: "126000.00", constraints: {required: true, minimum: "0"}}
   - {name: 未付, type: number, unit: 元, step: "0.01", example: "54000.00", constraints: {required: true}}

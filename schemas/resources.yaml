@@ -5,7 +5,7 @@ fields:
   - {name: 编号, type: string, example: Z01, aliases: [资源编号, 登记编号], constraints: {required: true, unique: true}}
   - {name: 主体, type: string, example: 村集体, role: entity, description: 是谁的：村委会的，还是村集体经济组织的, aliases: [权属单位, 产权单位, 所属单位, 权属, 产权人, 所有权人], constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
   - {name: 名称, type: string, example: 二组鱼塘, role: lead, aliases: [资源名称, 资产名称, 资源项目, 地块名称, 地名, 小地名], constraints: {required: true, maxLength: 60}}
-  - {name: 种类, type: string, example: 水面, role: category, aliases: [资源种类, 资源类别, 资源类型, 类别, 类型, 地类, 土地类型, 土地种类], constraints: {enum: [耕地, 园地, 林地, 草地, 水面, 滩涂, 四荒地, 集体建设用地, 其他]}}
+  - {name: 种类, type: string, example: 水面, role: category, aliases: [资源种类, 资源类别, 资源类型, 类别, 类型, 地类, 土地类型, 土地种类], words: [耕地, 园地, 林地, 草地, 水面, 滩涂, 四荒地, 集体建设用地, 其他]}
   - {name: 坐落, type: string, example: 二组, aliases: [坐落位置, 坐落地点, 座落, 座落位置, 所在地, 所在位置, 位置, 地点], constraints: {maxLength: 60}}
   - {name: 面积, type: number, unit: 亩, step: "0.01", example: "22.50", aliases: [总面积, 资源面积, 数量], constraints: {required: true, minimum: "0"}}
   - {name: 发包, type: number, unit: 亩, step: "0.01", example: "22.50", aliases: [发包面积, 已发包面积, 承包面积, 出租面积], constraints: {minimum: "0"}}

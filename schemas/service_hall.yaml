@@ -4,7 +4,7 @@ description: 便民服务站办理和代收的事项：窗口、材料、时限�
 fields:
   - {name: 序号, type: integer, example: "1", role: number, constraints: {required: true, unique: true, minimum: "1"}}
   - {name: 事项, type: string, example: 城乡居民养老保险参保登记, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 社保, role: category, constraints: {required: true, enum: [社保, 医保, 民政, 残联, 自然资源, 信访, 调解, 警务, 禁毒, 流动人口, 其他]}}
+  - {name: 类别, type: string, example: 社保, role: category, words: [社保, 医保, 民政, 残联, 自然资源, 信访, 调解, 警务, 禁毒, 流动人口, 其他], constraints: {required: true}}
   - {name: 窗口, type: string, example: 1 号综合窗口, constraints: {required: true}}
   - {name: 材料, type: string, example: 本人身份证件, constraints: {required: true, maxLength: 200}}
   - {name: 法定时限, type: integer, unit: 工作日, example: "10", constraints: {minimum: "0"}}

@@ -4,7 +4,7 @@ description: 在县民政部门登记的社会组织名录：信用代码、类�
 fields:
   - {name: 统一社会信用代码, type: string, example: 51999900MA0001018B, aliases: [信用代码], constraints: {required: true, unique: true, maxLength: 18}}
   - {name: 名称, type: string, example: 示范县柑橘种植协会, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类型, type: string, example: 社会团体, role: category, constraints: {required: true, enum: [社会团体, 民办非企业单位, 基金会]}}
+  - {name: 类型, type: string, example: 社会团体, role: category, words: [社会团体, 民办非企业单位, 基金会], constraints: {required: true}}
   - {name: 业务主管, type: string, example: 县农业农村局, constraints: {maxLength: 40}}
   - {name: 成立登记日, type: date, example: "2016-05-18", role: date, constraints: {required: true}}
   - {name: 证书有效期止, type: date, example: "2028-05-17"}

@@ -3,7 +3,7 @@ title: 规范化达标
 description: 对照规范化建设标准，各村达到几项、差几项、什么时候补上
 fields:
   - {name: 村, type: string, example: 青石村, role: lead, constraints: {required: true, maxLength: 40}}
-  - {name: 标准, type: string, example: 组织健全, role: category, constraints: {required: true, enum: [组织健全, 制度完善, 设施完备, 村务公开, 民主决策, 财务规范, 印章管理, 档案管理, 人员配备, 服务规范, 经费保障, 环境整洁]}}
+  - {name: 标准, type: string, example: 组织健全, role: category, words: [组织健全, 制度完善, 设施完备, 村务公开, 民主决策, 财务规范, 印章管理, 档案管理, 人员配备, 服务规范, 经费保障, 环境整洁], constraints: {required: true}}
   - {name: 应查项, type: integer, unit: 项, example: "6", constraints: {required: true, minimum: "1"}}
   - {name: 达标项, type: integer, unit: 项, example: "6", constraints: {required: true, minimum: "0"}}
   - {name: 未达标项, type: integer, unit: 项, example: "0", constraints: {required: true, minimum: "0"}}

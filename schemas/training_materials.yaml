@@ -3,7 +3,7 @@ title: 选举宣传资料
 description: 换届用的流程图、指南和手册：印了多少，发到哪里
 fields:
   - {name: 资料, type: string, example: 选举流程图, role: lead, constraints: {required: true, unique: true, maxLength: 60}}
-  - {name: 形式, type: string, example: 挂图, role: category, constraints: {required: true, enum: [挂图, 手册, 折页, 广播稿, 视频]}}
+  - {name: 形式, type: string, example: 挂图, role: category, words: [挂图, 手册, 折页, 广播稿, 视频], constraints: {required: true}}
   - {name: 数量, type: integer, unit: 份, example: "40", constraints: {required: true, minimum: "0"}}
   - {name: 已发, type: integer, unit: 份, example: "36", constraints: {minimum: "0"}}
   - {name: 留存, type: integer, unit: 份, example: "4", constraints: {minimum: "0"}}

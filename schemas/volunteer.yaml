@@ -5,7 +5,7 @@ fields:
   - {name: 编号, type: string, example: Z-01, constraints: {required: true, unique: true, pattern: "Z-[0-9]{2,3}"}}
   - {name: 日期, type: date, example: "2026-03-05", role: date, constraints: {required: true}}
   - {name: 活动, type: string, example: 学雷锋日义诊义剪, role: lead, aliases: [活动内容, 活动名称, 服务内容, 服务项目], constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 便民服务, role: category, constraints: {required: true, enum: [便民服务, 助老, 助学, 环境, 应急, 文化, 交通劝导]}}
+  - {name: 类别, type: string, example: 便民服务, role: category, words: [便民服务, 助老, 助学, 环境, 应急, 文化, 交通劝导], constraints: {required: true}}
   - {name: 组织, type: string, example: 河心社区志愿服务队, constraints: {required: true}}
   - {name: 人数, type: integer, unit: 人, example: "12", role: quantity, aliases: [参加人数, 参与人数, 志愿者人数], constraints: {required: true, minimum: "0"}}
   - {name: 人均时长, type: number, unit: 小时, step: "0.5", example: "3.0", role: standard, aliases: [时长, 服务时长, 每人时长], constraints: {required: true, minimum: "0"}}

@@ -4,7 +4,7 @@ description: 福利彩票公益金资助的项目：哪一级的钱、多少、�
 fields:
   - {name: 编号, type: string, example: F01, constraints: {required: true, unique: true}}
   - {name: 项目, type: string, example: 青石村互助养老点改造, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 资金级别, type: string, example: 省级, role: category, constraints: {required: true, enum: [中央, 省级, 市级, 县级]}}
+  - {name: 资金级别, type: string, example: 省级, role: category, words: [中央, 省级, 市级, 县级], constraints: {required: true}}
   - {name: 地点, type: string, example: 青石村, constraints: {required: true, maxLength: 60}}
   - {name: 资助金额, type: number, unit: 元, step: "0.01", example: "60000.00", role: amount, constraints: {required: true, minimum: "0"}}
   - {name: 已使用, type: number, unit: 元, step: "0.01", example: "52000.00", constraints: {required: true, minimum: "0"}}

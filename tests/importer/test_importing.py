@@ -342,13 +342,14 @@ def test_a_confirmed_mapping_is_remembered_for_the_next_month(root):
     april = changed(renamed, 0, 0, "溪口村2026年4月财务收支公开表")
     confirmed = ColumnMapping({"借": "收入"}, {("类别", "林地租金"): "租赁收入"}, {})
 
-    put(root, xlsx(renamed), confirmed=confirmed)
+    put(root, xlsx(changed(renamed, 4, 6, "林地租金")), confirmed=confirmed)
     report = put(root, xlsx(changed(april, 4, 6, "林地租金")), writes=False)
 
     public = (root / "mappings/dong/xi.yaml").read_text(encoding="utf-8")
     assert public.endswith('finance:\n  columns:\n    "借": "收入"\n')
     assert [imported.rows()[2]["收入"] for imported in report.placed] == ["1800.00"]
-    assert [imported.rows()[2]["类别"] for imported in report.placed] == ["租赁收入"]
+    assert [imported.rows()[2]["类别"] for imported in report.placed] == ["林地租金"]
+    assert report.placed[0].draft.records[2].meaning("类别") == "租赁收入"
 
 
 @pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])

@@ -30,7 +30,7 @@ from tests.support.importer.making import (
 from tests.support.importer.reading import county, read
 
 SHEET = [TITLE, HEADING, *ENTRIES]
-WRONG = changed(changed(SHEET, 3, 7, "二百"), 4, 6, "杂事")
+WRONG = changed(changed(SHEET, 3, 7, "二百"), 4, 5, "杂事")
 RED, YELLOW = "FFFFC7CE", "FFFFEB9C"
 
 
@@ -55,10 +55,10 @@ def test_each_cell_to_fix_is_red_and_says_what_to_write_instead():
 
     assert {
         cell.coordinate: cell.fill.fgColor.rgb for row in sheet for cell in row if cell.comment is not None
-    } == {"H4": RED, "G5": RED}
+    } == {"H4": RED, "F5": RED}
     assert "「二百」不是数" in sheet["H4"].comment.text
     assert "请只写数字" in sheet["H4"].comment.text
-    assert "发包收入" in sheet["G5"].comment.text
+    assert "现金" in sheet["F5"].comment.text
     assert sheet["H3"].fill.fill_type is None
 
 
@@ -70,7 +70,7 @@ def test_the_first_sheet_lists_all_with_the_way_to_each():
     assert book.active is listed
     assert listed["A1"].value == "错误 2 处，提醒 0 处"
     rows = [[cell.value for cell in row] for row in listed.iter_rows(min_row=4)]
-    assert [row[:4] for row in rows] == [["错误", "3月", "H4", "收入"], ["错误", "3月", "G5", "类别"]]
+    assert [row[:4] for row in rows] == [["错误", "3月", "H4", "收入"], ["错误", "3月", "F5", "账户"]]
     assert listed["C4"].hyperlink.location == "'3月'!H4"
     assert all(row[4] and row[5] for row in rows)
 
@@ -116,7 +116,7 @@ def test_a_copy_is_made_of_whatever_can_be_read(content: bytes, file: str):
 def test_a_copy_that_was_fixed_comes_in_and_its_list_is_no_table():
     book = opened(marked(xlsx(WRONG, sheet="3月")))
     book["3月"]["H4"] = 234.5
-    book["3月"]["G5"] = "维修养护"
+    book["3月"]["F5"] = "银行"
     buffer = io.BytesIO()
     book.save(buffer)
 
@@ -137,7 +137,7 @@ def test_the_next_copy_marks_only_what_is_still_to_be_fixed():
 
     assert again.sheetnames == ["要改的地方", "3月"]
     assert (again["3月"]["H4"].fill.fill_type, again["3月"]["H4"].comment) == (None, None)
-    assert again["3月"]["G5"].fill.fgColor.rgb == RED
+    assert again["3月"]["F5"].fill.fgColor.rgb == RED
 
 
 def test_a_personal_value_is_not_repeated():

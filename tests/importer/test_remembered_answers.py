@@ -14,6 +14,7 @@ from generator._internal.importer.import_results import ImportReport
 from generator._internal.importer.import_tables import ImportOptions, import_tables
 from generator._internal.importer.recognise.filling.category_words import recognise_category
 from tests.support.cli import cunwu
+from tests.support.counties import changed
 from tests.support.importer import outcomes
 from tests.support.importer.making import xlsx
 from tests.support.new_counties import init_county
@@ -93,10 +94,14 @@ def test_general_words_in_a_countys_own_list_accuse_nobody():
     assert [recognise_category(text, keywords) for text in ("付保洁员工资", "付值班报酬")] == ["环境卫生", ""]
 
 
-def test_wages_in_the_sheets_own_column_do_not_say_whose():
+def test_wages_stay_as_written_and_under_a_closed_list_do_not_say_whose(root: Path):
     rows = [[text, None, 100, "工资"] for text in ("付保洁员", "付村干部", "付值班")]
+    sheet = ledger(*rows, ["付护林员工资", None, 70, "工资福利"], more=("类别",))
+    assert column(put(root, sheet, writes=False)) == ["工资", "工资", "工资", "工资福利"]
 
-    assert column(sample(*rows, more=("类别",))) == ["环境卫生", "干部报酬", "其他支出"]
+    changed(root, "schemas/finance.yaml", ("    words: [期初", "      enum: [期初"))
+
+    assert column(put(root, sheet, writes=False)) == ["环境卫生", "干部报酬", "其他支出", "其他支出"]
 
 
 @pytest.mark.parametrize(

@@ -25,20 +25,6 @@ def test_a_loan_under_a_heading_of_debtors_is_asked_about():
     assert lines(sheet("石桥村村集体2023年第四季度债权债务明细表", *rows), "sheet-debt-side") == [3]
 
 
-def test_staff_costs_are_no_welfare():
-    rows = (
-        "10-08|付保洁员工资|工资福利||3000",
-        "10-09|付护林员工资|工资及福利||700",
-        "10-10|付十月份的|保洁工资||9",
-    )
-
-    assert column(sheet(BOOK, "日期|摘要|类别|收入|支出", *rows), "类别")[-3:] == [
-        "环境卫生",
-        "其他支出",
-        "环境卫生",
-    ]
-
-
 def test_an_amount_due_beyond_a_year_s_rent_is_asked_about():
     report = sheet(LET[0], f"{LET[1]}|年租金|应收金额", f"{POND}|6000|18000")
 

@@ -169,6 +169,20 @@ def a_loan_without_its_category(root: Path) -> list[str]:
     return [f"{LEDGER}:4:类别:category-unstated"]
 
 
+def a_loan_under_an_own_word(root: Path) -> list[str]:
+    """Book a loan and a repair under the village's words; only the first changes the sums."""
+    changed(root, LEDGER, (",租赁收入,", ",贷款,"), (",维修养护,", ",修路款,"))
+    return [f"{LEDGER}:4:类别:word-doubt"]
+
+
+def words_that_say_nothing(root: Path) -> list[str]:
+    """Follow a sound line by an unknown standard word, a standard word redefined, and an opening."""
+    file = "content/dong/xi/words.csv"
+    pairs = ("环卫费,环境卫生", "环卫费,卫生", "维修养护,押金", "老底,上月结转")
+    (root / file).write_text("项目,列,写法,算作\n" + "".join(f"finance,类别,{pair}\n" for pair in pairs))
+    return [f"{file}:{line}::words-unread" for line in (3, 4, 5)]
+
+
 MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "file-unreadable": a_pipe,
     "file-link": a_link,
@@ -178,6 +192,8 @@ MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "links-unread": a_link_without_its_day,
     "mark-unreadable": marks_that_cannot_be_read,
     "ledger-differs": a_rent_that_differs,
+    "word-doubt": a_loan_under_an_own_word,
+    "words-unread": words_that_say_nothing,
     "category-unstated": a_loan_without_its_category,
     "file-encoding": other_encodings,
     "file-nul": null_bytes,

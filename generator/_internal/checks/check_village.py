@@ -23,6 +23,7 @@ from generator._internal.checks.calendar.obligations import (
 from generator._internal.checks.changed_records import change_findings
 from generator._internal.checks.check_context import CheckContext
 from generator._internal.checks.newer_checks import unused_word_findings
+from generator._internal.checks.own_words import word_doubts
 from generator._internal.checks.receipt_checks import form_findings, line_findings
 from generator._internal.checks.registry import check_resource, check_sequence
 from generator._internal.checks.succession import outside_findings
@@ -124,10 +125,16 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> Iterato
         if field.privacy in ("surname", "hidden"):
             yield Finding.of("privacy-unused", Place(resource.path, None, field.name))
     totals = () if has_error else stray_total_findings(resource)
+    doubts = () if has_error else word_doubts(resource)
     # A wrong total or a column too many leaves the rows as they are, so their faults are told at once.
     is_judged = has_error and all(one.code in BESIDE_THE_ROWS for one in resource.findings if one.is_error)
     rows = replace(resource, findings=()) if is_judged and _has_all_derived(resource) else resource
-    for finding in (*form_findings(resource), *totals, *check_resource(rows, context, across=False)):
+    for finding in (
+        *form_findings(resource),
+        *doubts,
+        *totals,
+        *check_resource(rows, context, across=False),
+    ):
         has_error |= finding.is_error
         yield finding
     # For a list that is already held back, a stale commitment would only repeat the error.

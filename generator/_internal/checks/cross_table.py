@@ -105,7 +105,7 @@ class CrossTotal(CrossRule):
                 continue
             # A balance that no table states may belong to a long-dormant account.
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
-            if stated != computed:
+            if stated != computed and abs(stated - computed) > self._in_own_words(rows):
                 what = series_prefix(key, rows.table.schema, self.by)
                 message_args = {
                     "what": what,
@@ -117,6 +117,18 @@ class CrossTotal(CrossRule):
                 yield Finding.of(
                     "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
+
+    def _in_own_words(self, rows: Rows) -> Decimal:
+        """Return the other item's money under the village's own words, which a sum may or may not include."""
+        amounts: dict[tuple[str, int], Decimal] = {}
+        for other in rows.context.others.get(self.item, ()):
+            table = other.table_of(self.other_part)
+            names = table.schema.open_fields.keys() & {*self.other_by, *self.other_where}
+            for name in names if _lies_in(other.period, rows.resource.period) else ():
+                for index, word in enumerate(table.written_words(name)):
+                    if table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]:
+                        amounts[other.path, index] = abs(table.column(self.other)[index] or ZERO)
+        return sum(amounts.values(), ZERO)
 
     def other_sums(self, others: Sequence[Resource], period: Period) -> dict[Series, Decimal] | None:
         """Return the sums of the other item's tables, by ``other_by``; None where they leave out a day."""

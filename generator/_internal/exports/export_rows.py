@@ -117,7 +117,7 @@ def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator
     """Yield line and cells of each row, in the order of the table's columns; ``numbered`` from 1."""
     columns = columns_by_field(table)
     names = [(name, column.kind) for name, column in columns.items()]
-    cells = [rows.values.get(name) or [None] * len(rows) for name, _kind in names]
+    cells = [rows.written_words(name) if name in rows.values else [None] * len(rows) for name, _kind in names]
     for index in range(len(rows)):
         line = index + 1 if numbered else rows.lines[index]
         yield (

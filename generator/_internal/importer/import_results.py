@@ -20,7 +20,7 @@ from generator._internal.importer.write.table_csv import header_of
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
-from generator._internal.model.resource import RegisterKind
+from generator._internal.model.resource import RegisterKind, WordLine
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
@@ -51,6 +51,7 @@ class ImportedTable:
     last_closings: Mapping[tuple[str, ...], Decimal] = field(default_factory=dict)
     links: tuple[LinkOffer, ...] = ()
     parties: TargetFile | None = None
+    words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
 
     @property
     def is_proved(self) -> bool:

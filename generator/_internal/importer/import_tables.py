@@ -125,14 +125,18 @@ def import_tables(
     """
     use_models(config.settings.ocr_models)
     county = walk_county(config) if county is None else county
-    mappings = SavedMappings(config, options.confirmed)
+    mappings, reader = SavedMappings(config, options.confirmed), PackageReader(config)
     offices = public_phone_numbers(None, county.townships, config)
 
     def hides(text: str) -> bool:
         return bool(detect(text, offices=offices))
 
     # Each village is read once, and only on demand: nothing is written before the last check.
-    read_package = cache(PackageReader(config).read_package)
+    @cache
+    def read_package(village: Village) -> Package:
+        package = reader.read_package(village)
+        return replace(package, words=(*package.words, *mappings.words))
+
     packages = cache(lambda village: complete_package(read_package(village)))
     context = ImportContext(
         CountyIndex(
@@ -145,6 +149,7 @@ def import_tables(
         rows_in(packages),
         mappings.answers.of,
         mappings.usual,
+        words=lambda village: read_package(village).words,
         referred=lambda village, item, stem: referred_keys(read_package(village), item, stem),
         stored=lambda village, item, period: {
             one.slug: one for one in read_package(village).of_item(item.name) if one.period == period
@@ -229,7 +234,7 @@ def import_tables(
         proved, kept_findings, links = linked(file, proved)
         verdict = with_guesses_of(verdict, proved)
         if table := _add_table(file, proved, verdict, config, options, report, as_of, kept_findings):
-            table.links = links
+            table.links, table.words = links, mappings.words_in(proved)
             table.findings += offer_findings(proved, links if options.links is None else ())
             if options.renews_commitments and _needs_commitment(table, read_package):
                 table.target = replace(table.target, state=ImportState.DIFFERENT)
@@ -449,7 +454,7 @@ def _confirmed_files(
     files: dict[Path, bytes] = {}
     for village, tables in sound_by_village(report).items():
         changed, is_lost = mappings.files_with_new(village, {table.draft.item.name for table in tables})
-        files |= changed
+        files |= changed | mappings.word_file(village, [line for table in tables for line in table.words])
         if is_lost:
             finding = Finding.of("sheet-answers-forgotten", Place(tables[0].file))
             report.findings.append((tables[0].file, CellFinding(finding)))

@@ -42,7 +42,8 @@ class Field:
     ``descriptor`` is the plain Table Schema descriptor, as a stock validator would be given it. A file need
     not have a column that ``is_optional``; it then reads as empty. A cell of one that ``is_derived`` may be
     left empty in the file: it follows from others, and is filled in when it is read. The role "lead" marks
-    the column that names a row. ``default`` stands for what a file leaves unsaid.
+    the column that names a row. ``default`` stands for what a file leaves unsaid. An open list has its
+    standard ``words``, which ``constraints`` offer as an enum too; ``descriptor`` takes any word.
     """
 
     name: str
@@ -63,6 +64,11 @@ class Field:
     spellings: tuple[tuple[str, str], ...] = ()
     # A number is written to its ``step``, but may have more decimals.
     may_be_finer: bool = False
+    words: tuple[str, ...] = ()
+
+    def is_own(self, word: str | None) -> bool:
+        """Return whether a cell holds a village's own word in an open list."""
+        return bool(self.words and word) and word != self.default and word not in self.words
 
     @property
     def is_required(self) -> bool:
@@ -137,12 +143,14 @@ class TableSchema:
     is_optional: bool = False
     # Further columns or keys that a file may have without a reminder. They are never read.
     unshown: tuple[str, ...] = ()
+    open_fields: Mapping[str, Field] = field(init=False, repr=False, compare=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         # Roles are looked up 900 times per village. If two columns share a role, the first wins.
         by_role = {field.role: field.name for field in reversed(self.fields)}
         object.__setattr__(self, "_by_role", by_role)
+        object.__setattr__(self, "open_fields", {field.name: field for field in self.fields if field.words})
 
     @property
     def unnamed_book(self) -> tuple[str, ...]:
@@ -315,6 +323,8 @@ class DisclosureItem:
     other_formats: tuple[str, ...] = ()
     # The item whose tables of sums may lie in this item's public folder.
     also_holds: str = ""
+    # Like ``suggested``, but for a category in the village's own word, and on either side.
+    proposed: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:

@@ -7,6 +7,7 @@ from dataclasses import field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
+from typing import NamedTuple
 
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import cached_per_language
@@ -21,7 +22,9 @@ from generator._internal.model.village import Village
 # The fact that marks a finding as one of ``Resource.waived``.
 WAIVED = "is_waived"
 # The errors that another file can cause. They hold back no table that ``was_shown``.
-BETWEEN_FILES = frozenset(("continuity", "cross-total", "opening-missing", "book-unnamed"))
+BETWEEN_FILES = frozenset(("continuity", "cross-total", "opening-missing", "book-unnamed", "word-doubt"))
+
+WORDS = "words.csv"
 
 # Written in publications.csv as the preparer or reviewer of an old table that names nobody.
 UNSTATED = "原表未注明"
@@ -182,6 +185,15 @@ class PartyFile:
     content: bytes = field(repr=False)
 
 
+class WordLine(NamedTuple):
+    """One line of a village's words.csv: its own ``word`` in an open list counts as the ``standard`` one."""
+
+    item: str
+    column: str
+    word: str
+    standard: str
+
+
 @frozen
 class Package:
     """All resources and publications of one village, read and checked."""
@@ -201,6 +213,7 @@ class Package:
     links: bytes = field(default=b"", repr=False)
     # The resources whose very bytes have been on the site.
     shown: Container[Resource] = field(default=(), repr=False, compare=False)
+    words: tuple[WordLine, ...] = ()
 
     def of_item(self, item: str) -> list[Resource]:
         """Return the item's resources, oldest first."""

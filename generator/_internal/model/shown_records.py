@@ -28,6 +28,8 @@ NIL = "nil"
 UNSEALED = "unsealed"
 # The aspect of a table from whose balances the empty cells of later tables are computed.
 CARRIES = "carries"
+# The aspect of a ledger in which words.csv keeps money out of income and expense.
+APART = "apart"
 # The aspect of a table of balances: all the money that appears in it, where its totals say less.
 WHOLE = "whole"
 # The aspect of a table that is held back only by checks that version 0.1 did not make.

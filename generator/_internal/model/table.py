@@ -69,6 +69,20 @@ class Table:
         """Return the typed cells of ``name``, top to bottom."""
         return self.values[name]
 
+    def written_words(self, name: str) -> Sequence[Any]:
+        """Return a column for readers: an open list in the village's words, where ``values`` has ours."""
+        cells = self.values[name]
+        if name not in self.schema.open_fields or name not in self.texts:
+            return cells
+        return [cell and text for cell, text in zip(cells, self.texts[name], strict=True)]
+
+    def has_own_words(self, name: str) -> bool:
+        """Return whether ``name`` is an open list in which the file has a word of the village's own."""
+        column = self.schema.open_fields.get(name)
+        return column is not None and any(
+            map(column.is_own, set(self.texts.get(name, ())).difference(column.words))
+        )
+
     def has_default(self, name: str | None) -> bool:
         """Return whether some cell of a column holds its default, which says that nobody stated it."""
         return any(
@@ -103,9 +117,9 @@ class Table:
         return list(zip(*(self.values[name] for name in names), strict=True))
 
     def records(self) -> Iterator[dict[str, Any]]:
-        """Yield each row as a mapping from column to typed cell."""
+        """Yield each row as a mapping from column to typed cell, in the village's words."""
         names = list(self.values)
-        for cells in zip(*self.values.values(), strict=True):
+        for cells in zip(*map(self.written_words, names), strict=True):
             yield dict(zip(names, cells, strict=True))
 
     @classmethod

@@ -54,13 +54,12 @@ def read_canonical(
 
 
 def _may_hold_sums(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
-    """Return whether a row of a ledger has no category, or fills both sides."""
+    """Return whether a row of a ledger has no standard category, or fills both sides."""
     income, expense, category = (texts.get(schema.name_of(role) or "", ()) for role in _LEDGER_ROLES)
-    if (
-        not category
-        or "" in category
-        or schema.field_named(schema.name_of("category") or "").default in category
-    ):
+    if not category:
+        return True
+    field, words = schema.field_named(schema.name_of("category") or ""), set(category)
+    if "" in words or field.default in words or (field.words and words.difference(field.words)):
         return True
     return any(
         first.strip("0.") and other.strip("0.")

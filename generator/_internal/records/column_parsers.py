@@ -104,7 +104,8 @@ def _values_of(field: Field) -> _Values | None:
 
 def _texts(field: Field) -> _Values:
     constraints = field.constraints
-    allowed = frozenset((*constraints["enum"], field.default)) if "enum" in constraints else None
+    is_closed = "enum" in constraints and not field.words
+    allowed = frozenset((*constraints["enum"], field.default)) if is_closed else None
     pattern = re.compile(constraints["pattern"]) if "pattern" in constraints else None
     longest = min(int(constraints.get("maxLength", CELL_LIMIT)), CELL_LIMIT)
     shortest = int(constraints.get("minLength", 0))

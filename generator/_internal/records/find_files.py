@@ -13,6 +13,7 @@ from generator._internal.config.county_config import CountyConfig, mask_digits, 
 from generator._internal.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
+from generator._internal.model.resource import WORDS
 from generator._internal.model.village import Township, Village
 from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.source_file import SourceFile
@@ -66,11 +67,12 @@ class VillageFiles:
     bank: tuple[SourceFile, ...] = ()
     invoices: tuple[SourceFile, ...] = ()
     links: SourceFile | None = None
+    words: SourceFile | None = None
 
     @property
     def all_files(self) -> list[SourceFile]:
         """Return the records, list commitments, salts and parties, then publications.csv and village.yaml."""
-        own = filter(None, (self.links, self.publications, self.village_file))
+        own = filter(None, (self.links, self.words, self.publications, self.village_file))
         return [*self.files, *self.commitments, *self.parties, *self.bank, *self.invoices, *own]
 
 
@@ -215,6 +217,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
     village_file: SourceFile | None = None
     invoices: tuple[SourceFile, ...] = ()
     links: SourceFile | None = None
+    words: SourceFile | None = None
     roots = [(config.settings.content / village.folder, False)]
     if config.settings.private_content is not None:
         roots.append((config.settings.private_content / village.folder, True))
@@ -249,6 +252,8 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
                 village_file = SourceFile(
                     entry.path, config.display_path(Path(entry.path)), "", entry.name, False
                 )
+            elif entry.name == WORDS and not is_private:
+                words = SourceFile(entry.path, config.display_path(Path(entry.path)), "", entry.name, False)
             elif entry.name == LINKS and is_private:
                 links = SourceFile(entry.path, config.display_path(Path(entry.path)), "", entry.name, True)
             elif entry.name not in (ANSWERS, FLAG_LOG) or not is_private:
@@ -270,6 +275,7 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
         tuple(bank),
         invoices,
         links,
+        words,
     )
 
 

@@ -18,7 +18,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.resource import Package, PartyFile, Publication, Resource
+from generator._internal.model.resource import Package, PartyFile, Publication, Resource, WordLine
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
@@ -86,6 +86,7 @@ class PackageReader:
         bank = {file.name: _content(file) for file in listing.bank if file.is_private}
         links = _content(listing.links) if listing.links else b""
         findings += link_findings(links, listing.links.display_path) if listing.links else ()
+        words = self._read_words(listing.words, findings) if listing.words else ()
         return Package(
             village,
             apart,
@@ -98,7 +99,16 @@ class PackageReader:
             bank,
             links,
             self._shown,
+            words,
         )
+
+    def _read_words(self, file: SourceFile, findings: list[Finding]) -> tuple[WordLine, ...]:
+        # Most villages have no such file.
+        from generator._internal.records.word_file import read_words, word_findings
+
+        content = _content(file)
+        findings += word_findings(content, file.display_path, self._config.catalogue)
+        return read_words(content)
 
     def read_publications(self, village: Village) -> tuple[Publication, ...]:
         """Return the lines of the village's register that can be used; nothing else is read."""

@@ -151,7 +151,7 @@ def summarise(resource: Resource) -> LedgerSummary:
         categories = _column(resource, "category", blank)
         days, labels = _column(resource, "date", [None] * len(table)), _column(resource, "lead", blank)
         moves = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
-        earned, spent = categories_of(resource.item, "income"), categories_of(resource.item, "expense")
+        earned, spent = (category_labels(resource, side) for side in SIDES)
         rows = zip(
             entities,
             categories,
@@ -176,11 +176,11 @@ def summarise(resource: Resource) -> LedgerSummary:
                     passing[side, entity, category] = passing.get((side, entity, category), ZERO) + value
                 continue
             if income:
-                key = (entity, category_label(category or "", spent, income_name))
+                key = (entity, earned[row])
                 counts[0] += 1
                 income_by[key] = income_by.get(key, ZERO) + income
             if expense:
-                key = (entity, category_label(category or "", earned, expense_name))
+                key = (entity, spent[row])
                 counts[1] += 1
                 expense_by[key] = expense_by.get(key, ZERO) + expense
                 # Neither a reversal, which is negative, nor the entry that it cancels is the largest expense.
@@ -234,6 +234,17 @@ def _set_apart(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Deci
     return replace(
         totals, income=totals.income - came, expense=totals.expense - went, passed_in=came, passed_out=went
     )
+
+
+def category_labels(resource: Resource, side: str) -> list[str]:
+    """Return for each row the word under which its money on ``side`` is added up: the village's own."""
+    table = resource.table
+    name, heading = table.schema.name_of("category"), table.schema.name_of(side) or ""
+    if name is None:
+        return [""] * len(table)
+    others = categories_of(resource.item, "expense" if side == "income" else "income")
+    labels = {kind: category_label(kind, others, heading) for kind in others.intersection(table.column(name))}
+    return [word or "" for word in map(labels.get, table.column(name), table.written_words(name))]
 
 
 def category_label(category: str, of_other_side: Container[str], side: str) -> str:

@@ -54,7 +54,8 @@ class CellFinding:
     @property
     def is_read_back(self) -> bool:
         """Return whether this only reports an automatic step, and so is information, not a warning."""
-        return self.is_routine or self.finding.code in _BY_RULE
+        # A guess that may count a loan as income is an open doubt.
+        return self.is_routine or (self.finding.code in _BY_RULE and not self.finding.facts.get("likely"))
 
 
 class SkippedKind(StrEnum):

@@ -11,6 +11,8 @@ from dataclasses import replace
 from generator._internal.formats.cells.cell_parser import ParseOptions
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.model.item import TableSchema
 from generator._internal.tables.answers import Answers, TableTime
 from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.columns.added_columns import widened
@@ -52,7 +54,7 @@ def read_table(
         first_day=time.period.start if time.period else None,
         counts_from_1904=grid.counts_from_1904,
         keeps_plain=answers.is_record or is_export(grid, table, schema),
-        spellings=answers.spellings,
+        spellings=_replacements(answers, schema),
         suggested=answers.suggested,
         has_semicolons=grid.separator == ";",
     )
@@ -67,3 +69,13 @@ def read_table(
         reading.filled, table, plan, schema, options, constants, reporter, answers, unit.rows
     )
     return reading
+
+
+def _replacements(answers: Answers, schema: TableSchema) -> dict[tuple[str, str], str]:
+    """Return the spellings that change a cell: in an open list only an opening's, and the clerk's."""
+    replaced = {(name, normalise_label(text)) for name, text in answers.confirmed.values}
+    return {
+        key: word
+        for key, word in answers.spellings.items()
+        if key[0] not in schema.open_fields or word in schema.rows.openings or key in replaced
+    }

@@ -1,4 +1,4 @@
-"""A category that the clerk confirms at the desk goes with her table, into the private root."""
+"""A category that the clerk confirms at the desk goes with her table, and a doubt to the reviewer."""
 
 from __future__ import annotations
 
@@ -7,7 +7,21 @@ from pathlib import Path
 import pytest
 
 from generator._internal.desk.web.build_submission import build_submissions
-from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TARGET,
+    Clerk,
+    enrolled,
+    git,
+    git_county,
+    hand_in,
+    ledger,
+    reviewed,
+    waiting,
+    work_of,
+)
 
 SUMMARY = "付护林员10月工资"
 
@@ -34,3 +48,44 @@ def test_a_category_is_confirmed_in_its_cell_or_in_the_form(tmp_path: Path, way:
     assert path == county / "content_private/qingxi/qingshi/answers.yaml"
     assert f'"付护林员工资": "{category}"' in content.decode()
     assert "看不出是哪一类" not in page.text
+
+
+def test_an_own_word_for_a_loan_is_asked_once_and_shown_to_the_reviewer(tmp_path: Path):
+    county = git_county(tmp_path / "county")
+    clerk = Clerk(county, tmp_path / "home")
+    enrolled(clerk)
+    loan, upkeep = INCOME.replace("发包收入", "贷款"), EXPENSE.replace("维修养护", "环卫费")
+    page = clerk.put_in("账.csv", ledger(OPENING, loan, upkeep))
+    assert "「贷款」算哪一类？" in page.text
+    assert "就算「借入款」" in page.text
+
+    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
+    form |= {"spelling.0": "贷款", "of.0": "类别", "word.0": "借入款"}
+    hand_in(clerk, clerk.follow(clerk.post(f"{work_of(page)}/words", form)))
+    assert "「贷款」算作借入款，不算收支" in clerk.get(waiting(clerk)).text
+    words = county / "content/qingxi/qingshi/words.csv"
+    words.write_text(meanwhile := "项目,列,写法,算作\nfinance,类别,差旅费,办公费\n")
+    git(county, "add", str(words))
+    git(county, "commit", "-m", "叫法")
+    reviewed(clerk, waiting(clerk))
+
+    assert words.read_text() == f"{meanwhile}finance,类别,贷款,借入款\n"
+    stored = (county / TARGET).read_text().splitlines()[2:]
+    assert [line.split(",")[6] for line in stored] == [
+        "贷款",
+        "环卫费",
+    ]
+    assert "算哪一类" not in clerk.put_in("账.csv", ledger(OPENING, loan)).text
+
+
+def test_a_skipped_doubt_about_a_loan_reaches_the_reviewer(tmp_path: Path):
+    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
+    enrolled(clerk)
+    loan = INCOME.replace("发包收入", "").replace("收鱼塘承包费", "向信用社借款")
+    page = clerk.put_in("账.csv", ledger(OPENING, loan, EXPENSE))
+    assert "就算「借入款」" in page.text
+    assert "像是「借入款」" in clerk.get(f"{work_of(page)}/submit").text
+
+    hand_in(clerk, page)
+
+    assert "像是「借入款」" in clerk.get(waiting(clerk)).text.partition("请多看一眼")[2]

@@ -12,7 +12,7 @@ from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_count
 from tests.support.importer.making import identity, mobile, xlsx
 from tests.support.soak import with_soak
 
-WRONG = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("维修养护", "老黄的事"))
+WRONG = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("银行", "老黄的事"))
 
 
 @pytest.fixture(scope="module")
@@ -53,13 +53,13 @@ def test_a_wrong_cell_is_named_and_open_for_fixing(clerk: Clerk):
 def test_a_column_with_a_closed_list_offers_its_words(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
 
-    assert '<select name="cell.G5"' in page.html
-    assert "<option>维修养护</option>" in page.html
+    assert '<select name="cell.F5"' in page.html
+    assert "<option>银行</option>" in page.html
 
 
 def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
-    page = clerk.mend(page, {"H4": "3000", "G5": "维修养护"})
+    page = clerk.mend(page, {"H4": "3000", "F5": "银行"})
 
     assert "都对上了" in page.text
     assert "原来：三千" in page.text
@@ -155,9 +155,9 @@ def test_a_missing_column_is_filled_once_for_all_rows(clerk: Clerk):
 
 
 def test_a_spelling_is_reported_once_for_all_its_cells(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE.replace("维修养护", "老黄的事")))
+    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE.replace("银行", "老黄的事")))
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
-    words = {"spelling.0": "老黄的事", "of.0": "类别", "word.0": "维修养护"}
+    words = {"spelling.0": "老黄的事", "of.0": "账户", "word.0": "银行"}
     page = clerk.follow(clerk.post(f"{work_of(page)}/words", form | words))
 
     assert "都对上了" in page.text

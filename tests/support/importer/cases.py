@@ -565,8 +565,8 @@ GOOD_CELLS = (
     ),
     good(
         "a spelling that was confirmed",
-        lambda: xlsx(changed(PLAIN, 4, 6, "渠道维修")),
-        confirmed=ColumnMapping(values={("类别", "渠道维修"): "维修养护"}),
+        lambda: xlsx(changed(PLAIN, 4, 5, "折子")),
+        confirmed=ColumnMapping(values={("账户", "折子"): "银行"}),
     ),
     good(
         "spaces around words", lambda: xlsx(changed(changed(PLAIN, 3, 3, " 收鱼塘承包费　"), 4, 4, "村集体 "))
@@ -932,7 +932,6 @@ BAD_COLUMNS = (
         "L5:sheet-cell-outside",
         "E5:cell-enum",
         "F5:cell-enum",
-        "G5:cell-enum",
         "H5:sheet-amount",
         file="表.csv",
     ),
@@ -1092,7 +1091,7 @@ BAD_CELLS = (
     bad(
         "a date of another year", lambda: xlsx(_dated("2026-03-01", "25.3.5", "2026-03-09")), "B4:sheet-date"
     ),
-    bad("a word that may not be chosen", lambda: xlsx(changed(PLAIN, 4, 6, "杂项")), "G5:cell-enum"),
+    bad("a word that may not be chosen", lambda: xlsx(changed(PLAIN, 4, 5, "杂项")), "F5:cell-enum"),
     bad(
         "a voucher number that became a date",
         lambda: xlsx(changed(PLAIN, 3, 2, date(2026, 3, 5))),

@@ -26,6 +26,7 @@ from generator._internal.checks.arithmetic.unknown_openings import UnknownOpenin
 from generator._internal.checks.arithmetic.unnamed_transfers import unnamed_transfers
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.cross_table import CrossTotal
+from generator._internal.checks.own_words import with_standard_words
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.item import DisclosureItem, Field
@@ -36,11 +37,12 @@ from generator._internal.records.row_doubts import as_reminder
 
 
 def complete_package(package: Package, held: Container[str] = ()) -> Package:
-    """Return ``package`` with its empty derived cells filled in.
+    """Return ``package`` with its standard words, and its empty derived cells filled in.
 
     A cell that cannot be computed is an error of its table, unless it is a ledger's balance after a gap.
     ``held`` are the paths of the tables that the checks hold back.
     """
+    package = with_standard_words(package)
     if not any(one.table.unstated or one.table.unknown_columns or _is_idle(one) for one in package.resources):
         return package
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}

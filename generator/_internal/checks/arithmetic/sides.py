@@ -17,7 +17,7 @@ from generator._internal.checks.options import Columns, NumberColumn, Texts, Whe
 from generator._internal.messages import N_
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import WAIVED, Resource
 
 
 @dataclass(frozen=True)
@@ -75,12 +75,20 @@ def _wrong_side_findings(resource: Resource, where: Where, role: str) -> Iterato
     if column is None:
         return
     amounts = table.column(column)
-    for index in _rows_with_right_balance(
-        resource, [index for index in rows_where(table, where) if amounts[index]]
-    ):
+    wrong = [index for index in rows_where(table, where) if amounts[index]]
+    # A word that has a meaning on this side too is no slip, but the log has the digest of its warning.
+    written = [
+        index
+        for name in where.keys() & table.schema.open_fields.keys()
+        if table.values[name] != table.texts.get(name)
+        for index, word in enumerate(table.written_words(name))
+        if amounts[index] and word in where[name] and word != table.values[name][index]
+    ]
+    for index in _rows_with_right_balance(resource, sorted({*wrong, *written})):
         place = Place(resource.path, table.lines[index], next(iter(where)))
         message_args = {"amount": money(amounts[index]), "category": _category(resource, where, index)}
-        yield Finding.of("category-side", place, column=column, **message_args)
+        waived = {} if index in wrong else {WAIVED: "yes"}
+        yield Finding.of("category-side", place, column=column, **message_args, **waived)
 
 
 def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:

@@ -19,6 +19,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.things import UNSPECIFIED, Thing, things_of
 from generator._internal.checks.books.village_books import Books
+from generator._internal.checks.own_words import proposal_for, proposed_category
 from generator._internal.config.yaml_reader import read_any
 from generator._internal.model.nature import Nature
 from generator._internal.model.period import Period
@@ -240,15 +241,7 @@ def _word_lists() -> Mapping[str, Sequence[str]]:
 
 
 def _suggested_category(entry: LedgerEntry) -> str:
-    """Return the category of the schema's word that ends last, since a Chinese phrase ends with its head.
-
-    A nature goes first: 代缴医保 is no welfare.
-    """
-    item, summary = entry.row.resource.item, entry.summary
-    found = (
-        (category in item.natures or category == "利息", summary.rfind(word) + len(word), len(word), category)
-        for category, words in item.suggested.get("income" if entry.is_income else "expense", {}).items()
-        for word in words
-        if word in summary
-    )
-    return max(found, default=(False, 0, 0, ""))[-1]
+    """Return the category that the village's own word for it suggests, else the summary."""
+    item, side = entry.row.resource.item, "income" if entry.is_income else "expense"
+    by_word = "" if entry.category else proposal_for(item, entry.row.role("category"), side)
+    return by_word or proposed_category(entry.summary, item.suggested.get(side, {}), item.natures)

@@ -34,12 +34,12 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
 
 
 def category_reminders(books: Books) -> Iterator[Finding]:
-    """Yield a warning at each entry without a category that reads like a loan, a deposit or money passed on.
+    """Yield a warning at each entry of no standard category that reads like a loan, a deposit or the like.
 
     Pages use only what is stated, and so count it as earned or spent.
     """
-    tables = (resource.table for resource in books.resources(LEDGER))
-    if not any(table.schema.name_of("category") in table.unstated for table in tables):
+    columns = ((one.table, one.table.schema.name_of("category") or "") for one in books.resources(LEDGER))
+    if not any(name in table.unstated or table.has_own_words(name) for table, name in columns):
         return
     for entry in books.entries:
         if not entry.category and (link := links_of(books)[entry]).nature:

@@ -157,6 +157,11 @@ def _entries(resource: Resource, *, moved: bool = False) -> Iterator[LedgerEntry
         for field in table.schema.fields
         if field.default and field.name in table.unstated
     }
+    # Nor does a word of the village's own state a category that a rule knows.
+    for name in filter(table.has_own_words, table.schema.open_fields):
+        values[name] = [
+            None if table.schema.open_fields[name].is_own(cell) else cell for cell in values[name]
+        ]
     days, incomes, expenses, *texts = (
         values.get(name_of(role) or "", empty)
         for role in ("date", "income", "expense", "entity", "account", "category", "lead")

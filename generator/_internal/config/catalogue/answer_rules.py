@@ -260,7 +260,8 @@ def _operations_on(item: DisclosureItem, rows: RowChoice, column: Field) -> list
 
 def _printable(section: Section, key: str, item: DisclosureItem, column: Field) -> None:
     """Refuse a column about persons, and any free text of a list of persons: answers outlive its display."""
-    is_free = column.type == "string" and "enum" not in column.constraints and column.role != "group"
+    is_closed = "enum" in column.constraints and not column.words
+    is_free = column.type == "string" and not is_closed and column.role != "group"
     if column.privacy not in ("", "public") or column.role == "person" or (item.is_private and is_free):
         section.fail(_("「{key}」这一列可能写着个人的事，不能用在回答里").format(key=column.name), key)
 

@@ -15,7 +15,9 @@ REQUIRED, ALLOWED, EXAMPLE = N_("必填"), N_("只能写 {allowed}"), N_("例如
 def form_comment(field: Field) -> str:
     """Return the comment that a blank form has beside a field, or ""."""
     notes = [_(REQUIRED)] if field.is_required else []
-    if "enum" in field.constraints:
+    if field.words:
+        notes.append(_(EXAMPLE).format(example="、".join(field.words)))
+    elif "enum" in field.constraints:
         notes.append(_(ALLOWED).format(allowed="、".join(field.constraints["enum"])))
     elif field.example:
         notes.append(_(EXAMPLE).format(example=field.example))
@@ -53,7 +55,11 @@ def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
         yield _("用 cunwu attach 附上，不要手写")
     if constraints.get("unique") or schema.primary_key == (field.name,):
         yield _("不能重复")
-    if "enum" in constraints:
+    if field.words:
+        yield _("可以用本村的叫法，常用的有：{words}").format(
+            words=_("、").join(map(translate_term, field.words))
+        )
+    elif "enum" in constraints:
         yield _("只能写：{allowed}").format(allowed=_("、").join(map(translate_term, constraints["enum"])))
     if "minimum" in constraints:
         yield _("不小于 {minimum}").format(minimum=constraints["minimum"])

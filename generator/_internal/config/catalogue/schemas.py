@@ -212,6 +212,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         also_holds=disclosure.text("also_holds", ""),
         called=disclosure.texts("called"),
         suggested=_suggested(disclosure.section("suggested"), schema),
+        proposed=_keywords(disclosure.section("proposed"), schema),
         natures=_natures(disclosure.section("natures"), schema),
         reminders=load_reminders(disclosure, schema, parts, is_private=disclosure.flag("private")),
         things=load_things(disclosure, schema, is_private=disclosure.flag("private")),
@@ -261,12 +262,16 @@ def _natures(section: Section, schema: TableSchema) -> dict[str, Nature]:
     return {name: Nature(section.choice(name, tuple(Nature))) for name in _categories(section, schema)}
 
 
+def _keywords(section: Section, schema: TableSchema) -> dict[str, tuple[str, ...]]:
+    return {category: section.texts(category) for category in _categories(section, schema)}
+
+
 def _suggested(section: Section, schema: TableSchema) -> dict[str, dict[str, tuple[str, ...]]]:
     """Return the keywords in an entry's summary that suggest a category, by side and category."""
     keywords: dict[str, dict[str, tuple[str, ...]]] = {}
     for side in [name for name in ("income", "expense") if name in section]:
         words = section.section(side)
-        keywords[side] = {category: words.texts(category) for category in _categories(words, schema)}
+        keywords[side] = _keywords(words, schema)
         words.close()
     section.close()
     return keywords if any(keywords.values()) else {}
@@ -311,6 +316,9 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
     name = section.text("name")
     kind = section.choice("type", tuple(FIELD_TYPES))
     constraints = _constraints(section.section("constraints"), kind)
+    words = tuple(_enum(section, kind, "words")) if "words" in section else ()
+    if words and "enum" in constraints:
+        section.fail(_("words 和 enum 只能写一个"), "words")
     field = Field(
         name=name,
         type=kind,
@@ -322,7 +330,8 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         example=section.text("example", ""),
         description=section.text("description", ""),
         aliases=section.texts("aliases"),
-        constraints=constraints,
+        constraints=constraints | {"enum": list(words)} if words else constraints,
+        words=words,
         privacy=privacy.get(name, ""),
         is_optional=section.flag("optional"),
         is_derived=section.flag("derived"),
@@ -350,7 +359,7 @@ def _constraints(section: Section, kind: str) -> dict[str, Any]:
         if key in section:
             constraints[key] = _bound(section, key, kind)
     if "enum" in section:
-        constraints["enum"] = _enum(section, kind)
+        constraints["enum"] = _enum(section, kind, "enum")
     if "pattern" in section:
         constraints["pattern"] = section.text("pattern")
         if problem := pattern_problem(constraints["pattern"]):
@@ -359,12 +368,12 @@ def _constraints(section: Section, kind: str) -> dict[str, Any]:
     return constraints
 
 
-def _enum(section: Section, kind: str) -> list[str]:
-    allowed = list(section.texts("enum"))
+def _enum(section: Section, kind: str, key: str) -> list[str]:
+    allowed = list(section.texts(key))
     if not allowed:
-        section.fail(_("至少写一个"), "enum")
+        section.fail(_("至少写一个"), key)
     if kind != "string":
-        section.fail(_("只有 type 是 string 的列才能写这一条"), "enum")
+        section.fail(_("只有 type 是 string 的列才能写这一条"), key)
     return allowed
 
 

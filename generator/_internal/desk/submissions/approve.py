@@ -37,8 +37,9 @@ from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository, busy_error
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
-from generator._internal.model.resource import RegisterKind
+from generator._internal.model.resource import WORDS, RegisterKind
 from generator._internal.programs.locked_keys import UnlockedKey
+from generator._internal.records.word_file import added_words, with_words
 from generator._internal.server.push.review_signatures import plain_role
 
 _MAX_ATTEMPTS, _RETRY_SECONDS = 5, 0.1
@@ -215,19 +216,25 @@ class Approval:
 
     def _submitted_files(
         self, repository: Repository, theirs: str, tip: str, message: SubmissionMessage
-    ) -> Iterator[tuple[str, Blob]]:
+    ) -> Iterator[tuple[str, bytes | Blob]]:
         """Yield the files of a submission's commit; raises GitRefusedError for one that it may not change."""
         base, roots = f"{theirs}^1", self._record_roots
         parties = (roots.parties_beside(roots.locate(one.path)) for one in message.sheets if one.has_parties)
         allowed = {*message.paths, *(roots.display_path(location.path) for location in parties if location)}
+        folders = {roots.register_of(roots.locate(path)).parent for path in message.paths}
         for name, blob in repository.changes(base, theirs).items():
             path = repository.repo_root / name
             display_path = self._record_roots.display_path(path)
-            is_mapping = self._record_roots.is_mapping(path)
+            # Words decide what a village shows, so only its own reviewer signs for them.
+            is_mapping = roots.is_mapping(path) and (path.name != WORDS or path.parent in folders)
             if blob is None or not blob.is_plain or not (is_mapping or display_path in allowed):
                 raise GitRefusedError(
                     detail=_("这份提交改了不该改的文件（{path}），没有收下").format(path=display_path)
                 )
+            if path.name == WORDS:
+                old, new, current = repository.read([f"{commit}:{name}" for commit in (base, theirs, tip)])
+                yield name, with_words(current, added_words(old, new))
+                continue
             if is_mapping:
                 before, now = repository.blobs([f"{base}:{name}", f"{tip}:{name}"])
                 if now != before or repository.dirty_paths([name]):

@@ -19,6 +19,7 @@ from generator._internal.importer.write.import_target import is_outside
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.resource import WORDS
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import ANSWERS, INVOICES, LEDGER, County, walk_county
 from generator._internal.records.party_file import parties_path
@@ -175,8 +176,11 @@ class RecordRoots:
         """Return whether ``path`` is a mapping file, which stores the confirmed layouts of sheets.
 
         A village's saved answers to import questions, in the private content folder, count as one; so
-        does what was read from its invoices.
+        do what was read from its invoices, and its words.csv.
         """
+        public = self.content_roots()[0]
+        if path.name == WORDS and path.is_relative_to(public):
+            return len(path.relative_to(public).parts) in (2, 3) and not is_outside(path, public)
         for private in self.content_roots()[1:]:
             if path.parent.name == INVOICES and path.suffix == ".csv" and path.is_relative_to(private):
                 return len(path.relative_to(private).parts) in (3, 4) and not is_outside(path, private)

@@ -58,8 +58,10 @@ from generator._internal.git.remote.submission_refs import BRANCH
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
+from generator._internal.model.resource import WORDS, WordLine
 from generator._internal.records.find_files import ANSWERS, FLAG_FILES, INVOICES, County
 from generator._internal.records.stored_files import PARTIES_SUFFIX
+from generator._internal.records.word_file import added_words
 from generator._internal.system.disk_errors import is_disk_full, require_room
 
 __all__ = [
@@ -343,6 +345,22 @@ class SubmissionService:
             commit = find_submission(self._record_roots.main_repository, self._contents_store, name).commit
             found |= {file.sheet.path: file for file in self._contents_store.parties(name, commit, tables)}
         return found
+
+    def words_of(self, name: str, folder: str) -> tuple[WordLine, ...]:
+        """Return the lines that a submission adds to the words.csv of the village in ``folder``."""
+        roots = self._record_roots
+        stored = find_submission(roots.main_repository, self._contents_store, name)
+        path = roots.content_roots()[0] / folder / WORDS
+        root = roots.of(path)
+        if root.repository is None:
+            return ()
+        try:
+            commit = self._contents_store.commit_in(root, stored.number, stored.commit)
+        except GitRefusedError:
+            return ()  # a list of persons has no branch in the public root
+        return added_words(
+            *root.repository.read([f"{one}:{root.name(path)}" for one in (f"{commit}^1", commit)])
+        )
 
     def bases_of(self, name: str) -> dict[str, bytes | None]:
         """Return the tables of a submission as they were when it was made, by display path."""

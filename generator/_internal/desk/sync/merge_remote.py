@@ -21,6 +21,7 @@ from generator._internal.git.remote.remote_sync import merge_base
 from generator._internal.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
+from generator._internal.model.resource import WORDS
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.scan_git import scan_range
@@ -238,8 +239,10 @@ class RemoteMerge:
             touched, contents[::3], contents[1::3], contents[2::3], strict=True
         ):
             path = repository.repo_root / name
-            is_line_list = name.endswith(("/publications.csv", f"/{FLAG_LOG}", f"/{LINKS}", PEOPLE, SIGNERS))
-            if self._record_roots.is_mapping(path):
+            is_line_list = name.endswith(
+                ("/publications.csv", f"/{FLAG_LOG}", f"/{LINKS}", f"/{WORDS}", PEOPLE, SIGNERS)
+            )
+            if self._record_roots.is_mapping(path) and not is_line_list:
                 continue
             both = None
             if is_line_list and our_text is not None and their_text is not None:

@@ -38,7 +38,7 @@ from generator._internal.importer.recognise.answers.mapping_file import confirme
 from generator._internal.importer.recognise.answers.saved_answers import answers_path
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import _
-from generator._internal.model.resource import Publication, RegisterKind
+from generator._internal.model.resource import WORDS, Publication, RegisterKind
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import INVOICES
 from generator._internal.records.invoice_file import with_invoices_noted
@@ -108,7 +108,12 @@ def build_submissions(imported: ImportedUpload, form: Mapping[str, str]) -> list
 def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
     config = imported.snapshot.config
     is_of_invoices = path.parent.match(f"{folder}/{INVOICES}")
-    return is_of_invoices or path in (confirmed_path(config.root, folder), answers_path(config, folder))
+    words = config.settings.content / folder / WORDS
+    return is_of_invoices or path in (
+        words,
+        confirmed_path(config.root, folder),
+        answers_path(config, folder),
+    )
 
 
 def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
@@ -156,7 +161,16 @@ def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[Draft
     for imported_table in (*imported.tables, *imported.following):
         draft, target = imported_table.draft, imported_table.target
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
-        tables.append(StagedTable(draft.item, draft.period, draft.slug, target.display_path, target.content))
+        tables.append(
+            StagedTable(
+                draft.item,
+                draft.period,
+                draft.slug,
+                target.display_path,
+                target.content,
+                imported_table.words,
+            )
+        )
         cells = register_of(imported_table, form)
         if cells:
             lines.append(open_line(draft.item.name, draft.stem, cells))
@@ -232,6 +246,11 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             yield LEFT_OUT, text.format(count=len(rows), answer=title, places=places)
     yield from ((UNCOMPARED, text) for text in _uncompared(table))
     yield from ((DECIDED, text) for text in _decisions(table, upload))
+    for line in table.words:
+        numbers = (n for n, one in enumerate(table.draft.records, 1) if one.cells[line.column] == line.word)
+        places = _joined_locations(_("第 {row} 行").format(row=row) for row in numbers)
+        text = _("「{column}」里本村的一种叫法，各期都算作「{standard}」：{places}")
+        yield DECIDED, text.format(column=line.column, standard=line.standard, places=places)
 
 
 def _uncompared(table: ImportedTable) -> Iterator[str]:
@@ -267,10 +286,11 @@ def _decisions(table: ImportedTable, upload: Upload) -> Iterator[str]:
             yield _("改了原表的「{column}」一栏：{places}").format(column=names[column], places=places)
         else:
             yield _("改了原表：{places}").format(places=places)
+    replaced = upload.values.keys() - {(line.column, line.word) for line in table.words}
     for field in draft.item.schema.fields:
         if field.name in upload.constants:
             yield _("原表没有「{column}」，整栏是一起填的").format(column=field.name)
-        if any(column == field.name for column, _spelling in upload.values):
+        if any(column == field.name for column, _spelling in replaced):
             yield _("「{column}」里有的写法，换成了规定的词").format(column=field.name)
 
 

@@ -74,7 +74,7 @@ class ParseOptions:
     """How to read a sheet: its money factor, the year of its title, its date epoch and its spellings.
 
     ``first_day`` starts the period, if the title states it. ``suggested`` maps words within a clerk's own
-    categories to the schema's categories. ``keeps_plain`` leaves the plain numbers of a text file unchanged.
+    categories to those of a closed list. ``keeps_plain`` leaves the plain numbers of a text file unchanged.
     A file that ``has_semicolons`` may be from a country that writes 1.234,50.
     """
 
@@ -313,6 +313,8 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
             return str(spelling)
     if listed := listed_word(text, column):
         return listed
+    if column.words:
+        return text
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
         categories = {word for part, word in options.suggested.items() if part in words}

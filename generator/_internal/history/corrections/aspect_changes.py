@@ -13,7 +13,7 @@ from operator import sub
 
 from generator._internal.history.corrections.correction_kinds import CorrectionKind
 from generator._internal.history.corrections.register_aspects import is_declaration_lost, is_register_changed
-from generator._internal.model.shown_records import CARRIES, UNSEALED, WHOLE, ShownState
+from generator._internal.model.shown_records import APART, CARRIES, UNSEALED, WHOLE, ShownState
 from generator._internal.model.table import ZERO
 
 Aspects = Mapping[str, str]
@@ -44,7 +44,7 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
     if was != now and not is_scheduled_change and {was, now} != {ShownState.HELD, None}:
         yield "state"
     if not {was, now} & {ShownState.HELD, None}:
-        yield from (name for name in ("money", "receipts") if before.get(name) != after.get(name))
+        yield from (name for name in ("money", "receipts", APART) if before.get(name) != after.get(name))
         # These also follow from the program and from other records; neither of them corrects this record.
         for name in ("rules", "look") if has_new_rules else ():
             if before.get(name) != after.get(name):
@@ -88,6 +88,9 @@ def moved_totals(before: Aspects, after: Aspects, names: Sequence[str]) -> Decim
     """Return by how many 元 the totals changed; for rows that are no longer shown, their whole amount."""
     if "state" in names and is_taken_off(before, after):
         return whole_amount(before) or totals_difference(before, {})
+    if APART in names:
+        was, now = (_amount(aspects.get(APART, "").partition("/")[0]) for aspects in (before, after))
+        return abs(now - was)
     return totals_difference(before, after) if "money" in names else ZERO
 
 

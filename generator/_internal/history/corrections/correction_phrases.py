@@ -14,7 +14,7 @@ from generator._internal.history.corrections.aspect_changes import is_taken_off,
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator._internal.history.corrections.moved_money import is_sum_of_rows
 from generator._internal.messages import _
-from generator._internal.model.shown_records import CARRIES, NEWLY, NIL, UNSEALED, ShownState
+from generator._internal.model.shown_records import APART, CARRIES, NEWLY, NIL, UNSEALED, ShownState
 
 
 def author_text(correction: Correction) -> str:
@@ -125,6 +125,7 @@ def _aspect_text(name: str, change: ShownChange) -> str:
             "这一份不显示的时候，里面的数改过；以后各期的余额照它算，跟着变了。这一份再显示时，同一笔钱还会列一次"
         ),
         "followed": _("这一份曾随别处的更正跟着改；那次更正撤回了，它也改了回去"),
+        APART: _("本村的叫法改算了别的类别，不算收支的钱跟着变了"),
         "order": _("各行的先后变了"),
         "declared": _("登记簿里原有的「更正」一行改了或删了"),
     }[name]

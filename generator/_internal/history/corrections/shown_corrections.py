@@ -44,8 +44,9 @@ from generator._internal.history.logged_lines import LoggedLine, is_held_back, l
 from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
 from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
-from generator._internal.model.resource import Package, Resource
+from generator._internal.model.resource import WORDS, Package, Resource
 from generator._internal.model.shown_records import (
+    APART,
     CARRIES,
     NEWLY,
     NIL,
@@ -276,6 +277,7 @@ class _VillageCorrections:
                 "money",
                 "cells",
                 "order",
+                *(() if WORDS in line.by else (APART,)),
                 *(() if after.get("state") in (ShownState.CUT, ShownState.MISSING) else ("state",)),
             )
             names = [name for name in names if after and name not in covered]
@@ -291,6 +293,8 @@ class _VillageCorrections:
         files = {REGISTER_FILE if name in OF_REGISTER else SET_UP for name in names if name != "receipts"}
         if NIL in before:
             files = {REGISTER_FILE}
+        elif APART in names and WORDS in line.by:
+            files = (files - {SET_UP}) | {WORDS}
         elif names == ["order"]:
             files = {record}
         elif UNSEALED in names and not has_new_rules:

@@ -172,7 +172,7 @@ def _validation(column: Field) -> DataValidation | None:
         return None
     validation.errorTitle = column.name[:30]
     validation.error = error
-    validation.showErrorMessage = True
+    validation.showErrorMessage = not column.words
     return validation
 
 

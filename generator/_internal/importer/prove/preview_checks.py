@@ -23,7 +23,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import commitment_of
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Package, Publication, Resource
+from generator._internal.model.resource import Package, Publication, Resource, WordLine
 from generator._internal.model.table import Table
 from generator._internal.model.village import Township, Village
 from generator._internal.privacy.allowlist import Allowlist
@@ -51,6 +51,7 @@ class StagedTable:
     slug: str
     display_path: str
     content: bytes
+    words: tuple[WordLine, ...] = ()  # the lines of words.csv that come with it
 
 
 def public_phone_numbers(
@@ -153,6 +154,7 @@ def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable
     resources = {resource.path: resource for resource in package.resources}
     for table in tables:
         resources[table.display_path] = _staged_resource(village, table, resources.get(table.display_path))
+        package = replace(package, words=(*package.words, *table.words))
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
     return replace(
         package, resources=tuple(with_books(ordered)), publications=(*package.publications, *lines)

@@ -130,7 +130,7 @@ class _LedgerProof(LedgerClaims):
 
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
         kinds = self._draft.item.rules(RunningBalance)[0].transfers
-        moved = [r for r in records if any(r.cells[name] in words for name, words in kinds.items())]
+        moved = [r for r in records if any(r.meaning(name) in words for name, words in kinds.items())]
         income, expense = (sum((amount_in(r, side) for r in moved), _ZERO) for side in self._sides)
         return income, expense
 

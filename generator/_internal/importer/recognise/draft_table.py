@@ -160,6 +160,7 @@ def draft_table(
         context.answers(village, item.name),
         is_unclassified,
         lambda day: context.published(village, item.name).get(day, ()) if village else (),
+        lambda: context.words(village) if village else (),
     )
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)

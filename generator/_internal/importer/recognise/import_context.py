@@ -21,7 +21,7 @@ from generator._internal.importer.recognise.published_rows import Cells
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import Resource, WordLine
 from generator._internal.model.village import Village
 from generator._internal.tables.cell_findings import FindingFactory
 
@@ -64,6 +64,7 @@ class ImportContext:
         False
     )
     published: Callable[[Village, str], Mapping[str, Sequence[Cells]]] = lambda _village, _item: {}
+    words: Callable[[Village], Sequence[WordLine]] = lambda _village: ()
 
 
 @frozen

@@ -78,8 +78,8 @@ class _TransferPairing:
         owner = [name for name in series_columns(draft.item) if name != account]
         self._unpaired: dict[_Half, tuple[str, ...]] = {}
         # Entries categorised as transfers pair first, so that no unrelated entry takes the place of one.
-        for record in sorted(draft.records, key=lambda record: record.cells[kind] not in transfers):
-            cells, is_called = record.cells, record.cells[kind] in transfers
+        for record in sorted(draft.records, key=lambda record: record.meaning(kind) not in transfers):
+            cells, is_called = record.cells, record.meaning(kind) in transfers
             flow = Decimal(cells[income] or 0) - Decimal(cells[expense] or 0)
             if flow and (is_called or kind in record.inferred):
                 half = _Half(

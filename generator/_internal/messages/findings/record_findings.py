@@ -618,8 +618,26 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="contracts/2026.csv 第 2 行「已收」 | booked=1,800.00 | column=已收 | item=承包租赁合同 | stated=2,000.00 | thing=合同 2026-01",
     ),
+    "word-doubt": Wording(
+        N_("这个类别像是「{likely}」，那样就不算收入或支出"),
+        N_(
+            "是的话，把这一格改成「{likely}」。要留着本村的叫法，在本村的 words.csv（表头 项目,列,写法,算作）"
+            "加一行 {item},{column},这个叫法,算哪一类；导入时用 --map {column}:这个叫法=算哪一类"
+        ),
+        at_desk=N_("请选它算哪一类；会记住，下月不再问"),
+        in_sheet=N_("是的话，把这一格改成「{likely}」；不是的，请换一个叫法"),
+        example="finance/2026-10.csv 第 3 行「类别」 | likely=借入款 | item=finance | column=类别",
+    ),
+    "words-unread": Wording(
+        N_("这一行没有用上"),
+        N_(
+            "表头是 {columns}，一行如 finance,类别,环卫费,环境卫生。「写法」是本村的叫法，「算作」是数据字典里的词，不能是结转"
+        ),
+        "warning",
+        example="words.csv 第 2 行 | columns=项目,列,写法,算作",
+    ),
     "category-unstated": Wording(
-        N_("这一笔像是「{category}」，但没有写类别，网页会把它算进收支"),
+        N_("这一笔像是「{category}」，但类别没有这样写，网页会把它算进收支"),
         N_("请在「类别」一列写上它的类别；借款、押金、代收代付不算收支"),
         "warning",
         example="finance/2026-10.csv 第 3 行「类别」 | category=借入款",

@@ -19,6 +19,7 @@ from generator._internal.model.item import FORMATS
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import UNBUILT, Manifest
 from generator._internal.model.publication_log import record_changes
+from generator._internal.model.resource import WORDS
 from generator._internal.model.shown_records import NAME as SHOWN
 from generator._internal.model.shown_records import WAITS, ShownState, ShownVillage, read_aspects, read_shown
 from generator._internal.publish.releases.rollback_hold import folder_of
@@ -28,7 +29,7 @@ from generator._internal.records.record_path import parse_record_path
 from generator._internal.records.standing_files import logged_file
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
-_VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS)
+_VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS, WORDS)
 
 
 class KeepReason(Enum):

@@ -9,7 +9,6 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.checks.arithmetic.sides import categories_of
 from generator._internal.checks.books.net_entries import net_entries
 from generator._internal.checks.books.rows import LedgerEntry, Row, notes_of
 from generator._internal.formats.cells.units import money_factor
@@ -21,7 +20,7 @@ from generator._internal.site.answers.documents import meeting_title, meetings_n
 from generator._internal.site.answers.figures import number
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.ledger_entries import Place, Refund, entries_of, refunds_in
-from generator._internal.site.ledger_summary import LedgerSummary, category_label, unit_of
+from generator._internal.site.ledger_summary import LedgerSummary, category_labels, unit_of
 from generator._internal.site.parts.number_text import YUAN, day_beside
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village_data import VillageData
@@ -37,7 +36,7 @@ _AMOUNT = attrgetter("amount")
 class Payment(NamedTuple):
     """One entry of a ledger's expense column, in 元; a reversal is negative.
 
-    ``category`` is as written, ``kind`` as the sums by category have it. ``row`` is the entry's index, and
+    ``category`` is standard, ``kind`` as the sums by category have it. ``row`` is the entry's index, and
     ``url`` its address below the village. Later entries took back ``refunded`` 元 of it; it
     ``is_reversed`` if negative entries of the same ledgers cancel it.
     """
@@ -111,7 +110,11 @@ def largest_unsorted(
         return ()
     entries = (entry for one in resources for entry in village_data.once(entries_in, one))
     own = [
-        one for one in entries if one.category == category and one.is_income == (category == _CATCH_ALL[0])
+        one
+        for one in entries
+        if one.category == category
+        and one.is_income == (category == _CATCH_ALL[0])
+        and one.row.table.texts[one.row.table.schema.name_of("category") or ""][one.row.index] == category
     ]
     largest = max(net_entries(own), key=_AMOUNT, default=None)
     if largest is None or largest.amount <= 0:
@@ -174,8 +177,7 @@ def _payments_in(village_data: VillageData, resource: Resource) -> list[Payment]
         for role in ("expense", "date", "lead", "entity", "category")
     )
     moves = (resource.item.check(RunningBalance) or RunningBalance()).transfer_rows(table)
-    earned, side = categories_of(resource.item, "income"), table.schema.name_of("expense") or ""
-    kinds = {category: category_label(category or "", earned, side) for category in set(categories)}
+    kinds = category_labels(resource, "expense")
     notes, keys = notes_of(resource.item, table), row_keys(table, table.schema)
     page = f"{village_data.resource_url(resource).removeprefix(village_data.url)}#{row_anchor('')}"
     return [
@@ -185,7 +187,7 @@ def _payments_in(village_data: VillageData, resource: Resource) -> list[Payment]
             labels[row] or "",
             entities[row] or "",
             categories[row] or "",
-            kinds[categories[row]],
+            kinds[row],
             notes[row],
             page + keys[row],
             resource,

@@ -10,13 +10,14 @@ from dataclasses import replace
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import WORDS, Resource
 from generator._internal.model.site import File, file_name
 from generator._internal.model.table import Table
 from generator._internal.records.commitment_file import commitment_bytes
 from generator._internal.records.document_yaml import document_text, field_name
 from generator._internal.records.frictionless_adapter import table_schema_descriptor
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+from generator._internal.records.word_file import is_usable, with_words
 from generator._internal.site.downloads.list_totals import SCHEMA, totals_csv
 from generator._internal.site.public_table import (
     UTF8_BOM,
@@ -142,6 +143,25 @@ def _document_bytes(resource: Resource) -> bytes:
         for name, cells in table.texts.items():
             fields |= {field_name(part, row, name): cell for row, cell in enumerate(cells)}
     return document_text(resource.item, fields).content
+
+
+def word_files(village_data: VillageData) -> list[File]:
+    """Return the village's words.csv, without which a reader could not repeat its sums.
+
+    It has only the words that public tables show, so that it gives away none that they mask or hold back.
+    """
+    package = village_data.checked_village.package
+    shown = {
+        (one.item.name, name, word)
+        for one in (package.resources if package.words else ())
+        if one.path in village_data.tables and not one.item.is_private
+        for table in (one.table, *one.parts.values())
+        for name in table.schema.open_fields
+        for word in table.texts.get(name, ())
+    }
+    catalogue = village_data.config.catalogue
+    lines = [line for line in package.words if line[:3] in shown and is_usable(line, catalogue)]
+    return [_file_with_digest(f"{village_data.url}data/{WORDS}", with_words(None, lines))] if lines else []
 
 
 def _file_with_digest(path: str, content: bytes) -> File:

@@ -182,7 +182,7 @@ def rows_html(
     columns = [
         drawn[field.name]
         if field.name in drawn
-        else format_column(field, table.column(field.name), table.texts.get(field.name, ()))
+        else format_column(field, table.written_words(field.name), table.texts.get(field.name, ()))
         for field in form.fields
     ]
     fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, icons))

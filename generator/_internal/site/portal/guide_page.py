@@ -139,7 +139,7 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     required = _names(f for f in fields if f.is_required)
     if required:
         yield _("漏填必填的列：{columns}；确实没有发生的数写 0").format(columns=required)
-    words = _names(f for f in fields if "enum" in f.constraints)
+    words = _names(f for f in fields if "enum" in f.constraints and not f.words)
     if words:
         yield _("换了说法：{columns}只能写规定的几个词，表格里有下拉可选").format(columns=words)
     days = _names(f for f in fields if f.type == "date")

@@ -16,6 +16,7 @@ from markupsafe import escape
 from generator._internal.checks.calendar.obligations import Obligation, legal_basis_of
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.checks.newer_checks import is_newly_refused
+from generator._internal.checks.own_words import words_set_apart
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
@@ -122,6 +123,7 @@ class ShownAspects:
             rules=self._rules_of(village_data, resource),
             cells=_cells(village_data, resource, obligation),
             order=_order(resource),
+            apart=_set_apart(resource),
             receipts=_lost_receipts(village_data, resource, lines),
             look=look,
             waits="yes" if resource.waiting else "",
@@ -272,6 +274,19 @@ def _carried_forward(resource: Resource) -> str:
     total = (money_factor(unit) or ZERO) * sum(resource.carries.values(), ZERO)
     accounts = sorted(f"{key} {amount:.4f}" for key, amount in resource.carries.items() if amount)
     return f"{total:.2f}/{aspect_digest(*accounts)}"
+
+
+def _set_apart(resource: Resource) -> str:
+    """Return how many 元 the village's own words keep out of income and expense, and a digest of as what."""
+    words, table = words_set_apart(resource), resource.table
+    if not words:
+        return ""
+    sides = [field for field in _money_columns(table) if field.role in ("income", "expense")]
+    amounts = (
+        (money_factor(f.unit) or ZERO) * (table.column(f.name)[row] or ZERO) for f in sides for row in words
+    )
+    meant = [(row, standard) for row, (_word, standard) in words.items()]
+    return f"{sum(map(abs, amounts), ZERO):.2f}/{aspect_digest(meant)}"
 
 
 def _sum(table: Table, name: str) -> Decimal:

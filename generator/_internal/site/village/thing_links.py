@@ -48,7 +48,7 @@ def linked_cells(
     cells = {}
     for column, rows in things_by_column.items():
         field = table.schema.field_named(column)
-        html = [str(escape(format_cell(field, value))) for value in table.column(column)]
+        html = [str(escape(format_cell(field, value))) for value in table.written_words(column)]
         for index, things in rows.items():
             for thing in things.values():
                 html[index] = _linked(html[index], thing, link(village_data.thing_url(thing.id)))

@@ -10,7 +10,12 @@ from generator._internal.messages.languages import Language
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.site.community_terms import own_terms
-from generator._internal.site.downloads.data_package import ResourceFiles, package_file, publish_resource
+from generator._internal.site.downloads.data_package import (
+    ResourceFiles,
+    package_file,
+    publish_resource,
+    word_files,
+)
 from generator._internal.site.downloads.data_zip import zipped_package
 from generator._internal.site.entitlement.entitlement_page import entitlement_page
 from generator._internal.site.feeds.atom_feeds import feed_files, feed_urls
@@ -65,6 +70,7 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
         pages,
         (
             *files,
+            *word_files(village_data),
             package,
             zipped,
             calendar_file(village_data),

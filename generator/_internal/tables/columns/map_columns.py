@@ -42,6 +42,8 @@ from generator._internal.tables.layouts.side_by_side import blocks_of
 from generator._internal.tables.layouts.single_amount import place_amount
 
 _YEAR = lazy_regex(r"([12]\d{3})年?")
+_ACCOUNT = lazy_regex("(?:会计|收支|总账|一级)?科目(?:名称)?")
+_OWN_BOOK = lazy_regex("现金|银行|^[0-9.]+$")
 _VOUCHER_KIND = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
 _VOUCHER_NUMBER = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
 _KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
@@ -108,6 +110,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     _ignore_serial_and_empty(draft)
     join_sides(draft)
     converted = adviser.choose(draft)
+    _take_account_as_category(draft)
     captions = read_sections(draft)
     villages = adviser.finish(draft, villages)
     ask_about_unpaid(draft)
@@ -147,6 +150,17 @@ def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:
         # 借方金额（支出） names income or expense explicitly, so 借 (debit) is not ambiguous.
         draft.take(label, column, column.name if vocabulary.side_in_brackets(label.text) else "")
     return True
+
+
+def _take_account_as_category(draft: BlockDraft) -> None:
+    """Read 科目 as the category of a ledger that has none; not as an alias, since layouts come first."""
+    schema = draft.vocabulary.schema
+    field = schema.open_fields.get(schema.name_of("category") or "")
+    labels = [label for label in draft.unplaced if _ACCOUNT.fullmatch(label.text)]
+    if not (field and labels and draft.vocabulary.sides) or draft.in_role("category"):
+        return
+    if not all(map(_OWN_BOOK.search, draft.cells.texts(labels[0]).values())) and not draft.plan.passed:
+        draft.take(labels[0], field)
 
 
 def _ignore_serial_and_empty(draft: BlockDraft) -> None:

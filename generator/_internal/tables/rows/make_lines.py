@@ -20,6 +20,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import (
     Role,
     balance_role,
+    names_only_a_balance,
     names_only_a_sum,
     proposed_role,
     sounds_like_payment,
@@ -153,6 +154,8 @@ class LineMaker:
         )
         is_part = any(proposed_role(normalise_label(cells[name])) is Role.PART for name in self._details)
         hint = Role.PART if is_part and not self._sides else self._hint(label)
+        if (word := self._own_word(cells)) and (names_only_a_sum(word) or names_only_a_balance(word)):
+            hint = hint or self._hint(word)
         self._group = cells.get(self._role["group"], "") or self._group
         side = (
             self._context.captions[-1] if self._block.sides == BY_CAPTION and self._context.captions else ""
@@ -226,8 +229,15 @@ class LineMaker:
         category = record.cells.get(self._role["category"], "")
         if not category or category == schema.field_named(self._role["category"]).default:
             return False
+        if self._own_word(record.cells) and line.hint:
+            return False  # a word of the village's own may well be its name for a balance or a total
         is_other = all(map(line.amounts.get, self._sides)) or names_only_a_sum(line.label)
         return not is_other and (is_own or line.hint is not Role.PART)
+
+    def _own_word(self, cells: Mapping[str, str]) -> str:
+        """Return the category of a ledger's row if it is no standard one, else ""."""
+        field = self._context.schema.open_fields.get(self._role["category"]) if self._sides else None
+        return normalise_label(cells[field.name]) if field and field.is_own(cells[field.name]) else ""
 
     def _to_numbered_line(self, line: FigureLine) -> NumberedLine:
         cells, lead = self._context.grid.rows[line.row], self._index_by_field.get(self._label_field)
@@ -274,8 +284,11 @@ class LineMaker:
         if kind is RowKind.RECORD:
             if self._sides and opening_category(self._context, record.cells, label):
                 return Role.OPENING
-            is_unclassified = self._sides and not record.cells.get(self._role["category"])
-            return Role.OPENING if is_unclassified and balance_role(label) is Role.OPENING else None
+            word = self._own_word(record.cells)
+            is_unclassified = self._sides and (word or not record.cells.get(self._role["category"]))
+            return (
+                Role.OPENING if is_unclassified and Role.OPENING in map(balance_role, (label, word)) else None
+            )
         cells = self._context.grid.rows[record.row][self._block.first : self._block.last + 1]
         word = total_word(cells)
         if self._sides and not word and closing_word(cells):

@@ -59,6 +59,11 @@ class Record:
     inferred: set[str] = field(default_factory=set)
     parties: Mapping[int, str] = field(default_factory=dict)
     left_to_link: set[str] = field(default_factory=set)  # inferred from the summary alone
+    standards: dict[str, str] = field(default_factory=dict)  # of the own words in open lists
+
+    def meaning(self, name: str) -> str:
+        """Return a cell, or the standard word that it counts as."""
+        return self.standards.get(name) or self.cells[name]
 
 
 @frozen

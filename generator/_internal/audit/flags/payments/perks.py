@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from generator._internal.audit.flags.evidence.shown_payees import shown_payees
@@ -24,7 +24,7 @@ class Hospitality(RedFlag):
     title = N_("接待、吃饭、烟酒")
     question = N_("这笔钱招待了谁，为什么由村里出？")
     rule = N_(
-        "一笔不少于 {least} 元的支出，摘要或收款方里有接待、烟酒、餐费、饭店这一类词。"
+        "一笔不少于 {least} 元的支出，摘要、类别或收款方里有接待、烟酒、餐费、饭店这一类词。"
         "写着抢险、出工、老人或学生的饭钱，不超过 {most} 元的，只列出来。"
     )
     example = N_("「接待上级检查」860 元。2026-03-05 付了 860.00 元，摘要或收款方里有「接待」。")
@@ -43,7 +43,11 @@ class Hospitality(RedFlag):
         for entry in (one for one in books.payments if one.amount >= self.least):
             payees = "/".join((parties_of(books, entry).payee, *(one.name for one in shown.get(entry, ()))))
             treats = words_said(entry, "treat")
-            if (
+            if not treats and (booked := _booked_as_treat(entry)):
+                said = _("{day} 付了 {amount} 元，类别里有「{word}」。")
+                said = said.format(day=entry.day, amount=money(entry.amount), word=booked[0])
+                yield self.flag([entry.row], entry.amount, said)
+            elif (
                 words := treats
                 or words_said(entry, "meal")
                 or words_said(entry, "caterer")
@@ -53,6 +57,13 @@ class Hospitality(RedFlag):
                 said = said.format(day=entry.day, amount=money(entry.amount), word=words[0])
                 is_due = not treats and entry.amount <= self.most and says(entry, "meal_is_due")
                 yield (self.gap if is_due else self.flag)([entry.row], entry.amount, said)
+
+
+def _booked_as_treat(entry: LedgerEntry) -> Sequence[str]:
+    """Return the words for hospitality in the category as the village wrote it."""
+    table = entry.row.table
+    cells = table.texts.get(table.schema.name_of("category") or "")
+    return words_in(cells[entry.row.index], "treat") if cells else ()
 
 
 def is_hospitality(books: Books, entry: LedgerEntry) -> bool:

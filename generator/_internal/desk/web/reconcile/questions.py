@@ -38,6 +38,8 @@ from generator._internal.tables.rows.row_answers import wording_of
 from generator._internal.tables.rows.row_records import Record
 from generator._internal.tables.schema_roles import ledger_sides
 
+_WORD_DOUBT = "word-doubt"
+
 
 class Topic(StrEnum):
     """What a question is about. An earlier answer may settle or change the later questions."""
@@ -52,6 +54,7 @@ class Topic(StrEnum):
     SUBTOTAL = "subtotal"
     SPAN = "span"
     LOST = "lost"
+    WORD = "word"
     FIX = "fix"
     WORDING = "wording"
     FIGURE = "figure"
@@ -131,7 +134,7 @@ def _topic_of(found: CellFinding) -> Topic | None:
         (Topic.NAMES, is_error and code in NAME_CODES),
         (Topic.PICTURE, code.startswith("picture-")),
         (Topic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
-        (Topic.FIX, is_error and code != FIGURE_DIFFERS),
+        (Topic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
     )
     return next((topic for topic, applies in topics if applies), None)
 
@@ -147,6 +150,7 @@ def _about_tables(
         for account in proof_of(table, upload).accounts:
             if account.is_asked or account.is_unexplained:
                 yield account.key, Question(Topic.FIGURE, tab, blocks=account.is_unexplained, account=account)
+        yield from ((one.finding, one) for one in _about_words(tab, table))
         if not table.is_sound:
             yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
             continue
@@ -179,6 +183,21 @@ def _about_tables(
                 entry = _entry(table, record, HIDDEN if hides(summary) else summary)
                 key = offer.key_of(offer.choice)
                 yield key, Question(Topic.LINK, tab, record.row + 1, entry=entry, link=offer)
+
+
+def _about_words(tab: Tab, table: ImportedTable) -> Iterator[Question]:
+    """Ask what each own word counts as that may be neither income nor expense."""
+    doubts = {
+        (tab.file, tab.sheet, row_of(one.cell)): one
+        for one in tab.findings
+        if one.finding.code == _WORD_DOUBT
+    }
+    for record in table.draft.records:
+        if found := doubts.get(_place(record)):
+            facts = found.finding.facts
+            entry = _entry(table, record, record.cells[str(facts["column"])])
+            entry = replace(entry, category=str(facts["likely"]))
+            yield Question(Topic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry)
 
 
 def _place(record: Record) -> tuple[str, str, int]:
@@ -225,7 +244,7 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
 
 
 def _likely_category(tab: Tab, record: Record) -> str:
-    guesses = (one.finding for one in tab.read_back if one.finding.code == UNSURE_CATEGORY)
+    guesses = (one.finding for one in (*tab.findings, *tab.read_back) if one.finding.code == UNSURE_CATEGORY)
     return next((str(one.facts["likely"]) for one in guesses if one.place.line == record.row + 1), "")
 
 

@@ -25,6 +25,8 @@ _LISTED = 30
 _FOR_THE_CLERK = frozenset({"sheet-personal-column"})
 # Placeholders that say where or how many.
 _POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
+# This one holds only words of the schema.
+_GUESS = "guess"
 _POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
 _NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
 
@@ -91,7 +93,7 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
         value = str(finding.facts.get(placeholder[1], ""))
         parts = value.split(_AND)
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
-        if value and (is_position or all(part in columns for part in parts)):
+        if value and (is_position or placeholder[1] == _GUESS or all(part in columns for part in parts)):
             return value
         return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
 

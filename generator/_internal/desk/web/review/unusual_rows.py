@@ -14,6 +14,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
 from generator._internal.site.ledger_summary import LedgerSummary
+from generator._internal.site.village.period.table_warnings import word_notes
 
 
 @frozen
@@ -51,6 +52,7 @@ def unusual_in(
         if one.code not in checked
     ]
     if summary is not None and rows:
+        remarks += [Remark(index, text) for index, text in word_notes(resource).items()]
         payments = _payments(resource)
         if keeps_receipts and resource.item.schema.name_of(ROLE):
             remarks += _without_receipt(payments, rows)

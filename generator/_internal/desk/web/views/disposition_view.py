@@ -81,7 +81,11 @@ def marks_of(
         for column, disposition in by_column.items()
         if disposition in (Disposition.OPEN, Disposition.LEFT_OUT)
     }
-    cells |= {finding.cell: "unsure" for finding in tab.read_back if finding.finding.code == UNSURE_CATEGORY}
+    cells |= {
+        finding.cell: "unsure"
+        for finding in (*tab.findings, *tab.read_back)
+        if finding.finding.code == UNSURE_CATEGORY
+    }
     cells |= {cell_name(*position): "withheld" for position in withheld}
     return GridMarks(cells, _pinned_column_classes(tables))
 

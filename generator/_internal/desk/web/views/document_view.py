@@ -140,7 +140,7 @@ def field_view(field: Field, name: str, text: str, by_field: FindingsByField, ti
     findings = by_field.get(name, ())
     choices = allowed_words(field)
     kind = "text"
-    if choices:
+    if choices and not field.words:
         kind = "choice"
     elif field.type == "date" and (not text or _DAY.fullmatch(text)):
         kind = "date"

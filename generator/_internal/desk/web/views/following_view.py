@@ -47,12 +47,18 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     """Return what a clerk must know before submitting an upload, whatever its kind."""
     findings = [found.finding for table in imported.tables for found in table.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
+    doubt = _("第 {row} 行像是「{category}」，还没有回答，现在算在收支里。审核的人也会看到。")
     weighty = (finding for finding in findings if finding.code in _SAID_AGAIN)
     notices = [
         *upload_notices(imported),
         *(
             OtherTableNotice(_("{message}。{hint}。").format(message=one.message, hint=one.desk_hint))
             for one in weighty
+        ),
+        *(
+            OtherTableNotice(doubt.format(row=one.place.line, category=one.facts["likely"]))
+            for one in findings
+            if one.code == "sheet-category-unsure" and one.facts["likely"]
         ),
         *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),
         *map(OtherTableNotice, rival_notices(context, paths_of(imported))),

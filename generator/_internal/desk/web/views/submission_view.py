@@ -107,7 +107,10 @@ def changes_of_submission(context: AppContext, submission: Submission) -> tuple[
             continue
         _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
         if after:
-            tables.append(StagedTable(location.item, location.period, location.slug, display_path, after))
+            words = () if tables else context.office.words_of(submission.name, location.village.folder)
+            tables.append(
+                StagedTable(location.item, location.period, location.slug, display_path, after, words)
+            )
         if display_path in registers:
             cells = dict(zip(columns, csv_cells(registers[display_path]), strict=False))
             lines.append(open_line(location.item.name, location.stem, cells))

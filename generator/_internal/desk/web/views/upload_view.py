@@ -277,7 +277,7 @@ def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, 
     """Yield each entry of a sheet whose category is a guess, and its summary without our citations."""
     guesses = {
         (found.finding.place.line, found.finding.facts["value"])
-        for found in tab.read_back
+        for found in (*tab.findings, *tab.read_back)
         if found.finding.code == UNSURE_CATEGORY
     }
     category, lead = (table.draft.item.schema.name_of(role) for role in ("category", "lead"))
@@ -333,6 +333,9 @@ def mapping_view(
     for table in imported_tables:
         category = table.draft.item.schema.name_of("category") or ""
         spellings |= {(category, summary): "" for _record, summary in unsure_categories(tab, table)}
+        for name, column in table.draft.item.schema.open_fields.items():
+            own = (record for record in table.draft.records if column.is_own(record.cells[name]))
+            spellings |= {(name, record.cells[name]): "" for record in own}
     spellings |= upload.values
     listed = set(map(normalise_label, headings))
     others = {

@@ -6,7 +6,8 @@ answers file, such as the headings or one column's spellings.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
@@ -21,11 +22,14 @@ from generator._internal.importer.recognise.answers.mapping_file import (
 )
 from generator._internal.importer.recognise.answers.saved_answers import SavedAnswers, answers_path
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
+from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.model.item import DisclosureItem, Field
+from generator._internal.model.resource import WORDS, WordLine
 from generator._internal.model.village import Village
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.privacy.detectors.person_names import names_person
 from generator._internal.records.find_files import COUNTY, TOWNSHIP
+from generator._internal.records.word_file import is_usable, read_words, with_words
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.rows.row_answers import wording_of
 
@@ -58,6 +62,17 @@ class SavedMappings:
         self._config, self._new = config, new
         self._loaded: dict[str, dict[str, ColumnMapping]] = {}
         self.answers = SavedAnswers(config, new.values)
+        # An answer about an open list leaves the word in its cell, unless the word may name somebody.
+        given = (
+            WordLine(item, *key, word)
+            for key, word in new.values.items()
+            for item in config.catalogue.versions
+        )
+        self.words = tuple(
+            line
+            for line in given
+            if is_usable(line, config.catalogue) and not _may_identify_person(line.word)
+        )
 
     def of(self, village: Village | None, item: str) -> ColumnMapping:
         """Return the mapping for a village and item; for an unknown village only the new mapping.
@@ -65,10 +80,31 @@ class SavedMappings:
         It lacks the saved constants that a sheet may contradict; see ``usual``.
         """
         if village is None:
-            return self._new
+            return self._replacing(self._new, item)
         saved, defaults = self._saved_mapping(village, item), self.usual(village, item)
         constants = {name: word for name, word in saved.constants.items() if name not in defaults}
-        return merged(ColumnMapping(saved.columns, saved.values, constants), self._new)
+        return self._replacing(merged(ColumnMapping(saved.columns, saved.values, constants), self._new), item)
+
+    def _replacing(self, mapping: ColumnMapping, item: str) -> ColumnMapping:
+        """Return ``mapping`` without the answers that belong in words.csv."""
+        kept = {(line.column, line.word) for line in self.words if line.item == item}
+        return replace(mapping, values={key: word for key, word in mapping.values.items() if key not in kept})
+
+    def words_in(self, draft: ParsedTable) -> tuple[WordLine, ...]:
+        """Return the new answers about words that a table has in its open lists."""
+        return tuple(
+            line
+            for line in self.words
+            if line.item == draft.item.name
+            and any(one.cells.get(line.column) == line.word for one in draft.records)
+        )
+
+    def word_file(self, village: Village, lines: Sequence[WordLine]) -> dict[Path, bytes]:
+        """Return the village's words.csv by its path, if ``lines`` change it."""
+        path = self._config.settings.content / village.folder / WORDS
+        before = path.read_bytes() if lines and path.is_file() and not path.is_symlink() else None
+        after = with_words(before, lines)
+        return {} if read_words(after) == read_words(before) else {path: after}
 
     def usual(self, village: Village | None, item: str) -> dict[str, str]:
         """Return the saved constants that are only defaults: titles and the opening balance override them."""
@@ -103,7 +139,8 @@ class SavedMappings:
                 {
                     name: word
                     for name, word in self._reusable_constants(self._new.constants, item).items()
-                    if "enum" in self._fields(item)[name].constraints or not _may_identify_person(word)
+                    if word in self._fields(item)[name].constraints.get("enum", ())
+                    or not _may_identify_person(word)
                 },
             )
             if applicable != ColumnMapping():
@@ -131,7 +168,7 @@ class SavedMappings:
             if not topic.startswith(_SPELLINGS)
             for wording in learnt
         }
-        for (name, spelling), word in self._new.values.items():
+        for (name, spelling), word in self._replacing(self._new, item).values.items():
             if name not in fields or name in links or wording_of(spelling) in summaries:
                 continue
             # Any wording of a ledger's category may hold a name, however short: 老张工钱.

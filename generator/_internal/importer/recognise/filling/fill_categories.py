@@ -11,6 +11,7 @@ from dataclasses import field
 from decimal import Decimal
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.own_words import standard_word
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading
 from generator._internal.importer.recognise.answers.saved_answers import ItemAnswers
@@ -30,6 +31,7 @@ from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.nature import Nature
+from generator._internal.model.resource import WordLine
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
 from generator._internal.tables.heading.header_rows import TableBlock
@@ -54,6 +56,7 @@ class CategorySources:
     is_unclassified: bool = False
     # The rows on record of a day, written as in a file.
     published: Callable[[str], Sequence[Mapping[str, str]]] = lambda _day: ()
+    words: Callable[[], Sequence[WordLine]] = tuple
 
 
 def fill_categories(
@@ -78,11 +81,13 @@ def fill_categories(
         _side(record, item) for record in reading.records
     )
     day = item.schema.name_of("date") or ""
-    filled = []
+    column, filled = item.schema.field_named(kind), []
     for record in reading.records:
         side = _side(record, item)
         if record.cells[kind]:
-            record.cells[kind] = _on_side(record.cells[kind], item.suggested.get(side, {}))
+            lines = sources.words() if column.is_own(record.cells[kind]) else ()
+            meant = standard_word(item, column, record.cells[kind], side, lines)
+            (record.standards if column.words else record.cells)[kind] = meant
             chooser.learn_typed(record, side)
         elif (record.row + 1, kind) in error_cells:
             continue
@@ -94,14 +99,16 @@ def fill_categories(
             if record.row + 1 not in error_lines and not has_heading_error:
                 reading.findings.append(_amount_finding(record, blocks[record.block], item, reporter))
         elif sources.is_unclassified:
-            record.cells[kind] = item.schema.field_named(kind).default
+            record.cells[kind] = column.default
         else:
             record.cells[kind], is_sure = chooser.choose(record, side)
             filled += [record] if record.cells[kind] else []
             if record.cells[kind] and not is_sure:
                 record.inferred.add(kind)
                 likely = chooser.likely_nature(record, side)
-                guess = _("；像是「{category}」").format(category=likely) if likely else ""
+                guess = (
+                    _("；像是「{category}」，那样就不该算进收支").format(category=likely) if likely else ""
+                )
                 message_args = {"column": kind, "value": record.cells[kind], "likely": likely, "guess": guess}
                 reading.findings.append(
                     reporter.finding(
@@ -115,12 +122,6 @@ def fill_categories(
         reading.findings.append(
             reporter.finding(code, None, index, under=kind, column=kind, count=len(filled))
         )
-
-
-def _on_side(category: str, keywords: Keywords) -> str:
-    """Return what a category of the other side means on this one: 分红 that is received is 投资收益."""
-    meant = (kind for kind, words in keywords.items() if category in words and category not in keywords)
-    return next(meant, category)
 
 
 def _side(record: Record, item: DisclosureItem) -> str:
@@ -230,7 +231,8 @@ class _CategoryChooser:
         """Return such a category if the sheet's own word for the category means it, or ""."""
         keywords = self._item.suggested.get(side, {})
         span = span_of(category_text, side, keywords, self._aliases)
-        meant = span.default_category if span else _on_side(category_text, keywords)
+        named = (kind for kind, words in keywords.items() if category_text in words)
+        meant = span.default_category if span else next(named, "")
         return meant if meant in self._item.natures else ""
 
     def _on_record(self, record: Record) -> str:
@@ -242,6 +244,8 @@ class _CategoryChooser:
         """Return the category under which an entry is published, unless the sheet now says otherwise."""
         kept = self._on_record(record)
         check = self._item.check(RunningBalance)
+        if self._item.schema.field_named(self._category).is_own(kept):
+            return kept
         # Transfers are paired anew.
         if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):
             return ""

@@ -68,7 +68,7 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
     # A cell without a role is read by no script.
     plain = [one for one in layout.fields[1:] if not one.role and one.type == "string"]
     if plain and resource.path in village_data.replies:
-        cells = drawn.get(plain[-1].name) or format_column(plain[-1], table.column(plain[-1].name))
+        cells = drawn.get(plain[-1].name) or format_column(plain[-1], table.written_words(plain[-1].name))
         drawn[plain[-1].name] = _with_replies(village_data, resource, cells, keys)
     drawn = with_folds(row_folds(village_data, resource, table), table, layout, drawn)
     return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
@@ -86,7 +86,7 @@ def with_folds(
     # The mark is no text, so that it is neither shared nor read as part of the name.
     mark = Markup('<span class="chip due" data-mark="{}"></span>')
     for column in (layout.fields[0], last) if folds else ():
-        cells = list(columns.get(column.name) or format_column(column, table.column(column.name)))
+        cells = list(columns.get(column.name) or format_column(column, table.written_words(column.name)))
         for row, (text, fold) in folds.items():
             cells[row] = f"{cells[row]}{fold if column is last else mark.format(text)}"
         columns[column.name] = cells

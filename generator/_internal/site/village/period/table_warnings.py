@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from generator._internal.checks.arithmetic.balances import no_balance_text
 from generator._internal.checks.calendar.dates import Stages
+from generator._internal.checks.own_words import words_set_apart
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.legal_findings import STATUTES
@@ -48,7 +49,7 @@ def notes_of(resource: Resource) -> tuple[str, ...]:
 
 
 def unchecked_of(resource: Resource) -> str:
-    """Return what a short ledger gives no means to check."""
+    """Return what a short ledger gives no means to check, and which of its own words are set apart."""
     table, said = resource.table, []
     if why := no_balance_text(resource):
         # The village's ledger has it in its answer.
@@ -57,7 +58,15 @@ def unchecked_of(resource: Resource) -> str:
         said.append(_("这里的结余是按收支算出的。"))
     if not is_classified(resource) and len(set(table.keys(table.schema.rows.accounts or ()))) > 1:
         said.append(_("没有写类别的各笔都算作收支，账户之间转的钱也在内。"))
-    return "".join(said)
+    return "".join((*said, *dict.fromkeys(word_notes(resource).values())))
+
+
+def word_notes(resource: Resource) -> dict[int, str]:
+    """Return by row the sentence that tells why an own word is neither income nor expense."""
+    return {
+        row: _("「{word}」算作{standard}，不算收支。").format(word=word, standard=translate_term(standard))
+        for row, (word, standard) in words_set_apart(resource).items()
+    }
 
 
 def _note_of(resource: Resource, finding: Finding) -> str:

@@ -1,0 +1,40 @@
+"""What a village's own word for a category counts as, and when it is asked about."""
+
+from __future__ import annotations
+
+import pytest
+
+from generator._internal.checks.own_words import with_standard_words, word_doubts
+from generator._internal.model.resource import Package, WordLine
+from tests.support.checks.ledgers import file_of
+
+OPENING = "001,2026-02-01,,上月结转,村集体,银行,上月结转,,,100.00,"
+CAME, WENT = "20,,120", ",20,80"
+
+
+@pytest.mark.parametrize(
+    ("word", "amounts", "stated", "meant", "asked"),
+    [
+        ("修路款", WENT, (), "修路款", []),
+        ("修路款", WENT, ("维修养护", "工程建设"), "工程建设", []),
+        ("误工费", WENT, (), "误工补贴", []),
+        ("分红", CAME, (), "投资收益", []),
+        ("分红", WENT, ("押金",), "分红", []),
+        ("贷款利息", WENT, (), "贷款利息", []),
+        ("转账手续费", WENT, (), "转账手续费", []),
+        ("提现", WENT, (), "提现", ["内部转账"]),
+        ("Loan", CAME, (), "Loan", ["借入款"]),
+        ("贷款", WENT, ("借入款",), "贷款", ["归还借款"]),
+        ("贷款", CAME, ("借入款", "归还借款"), "借入款", []),
+    ],
+)
+def test_a_word_stays_and_only_one_that_may_change_the_sums_is_asked_about(
+    word: str, amounts: str, stated: tuple[str, ...], meant: str, asked: list[str]
+):
+    read = file_of("finance", "2026-02", [OPENING, f"002,2026-02-03,,一笔,村集体,银行,{word},{amounts},"])
+    lines = tuple(WordLine("finance", "类别", word, standard) for standard in stated)
+
+    (ledger,) = with_standard_words(Package(read.village, (read,), (), (), words=lines)).resources
+
+    assert (ledger.table.written_words("类别")[1], ledger.table.column("类别")[1]) == (word, meant)
+    assert [finding.facts["likely"] for finding in word_doubts(ledger)] == asked

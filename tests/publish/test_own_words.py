@@ -1,0 +1,34 @@
+"""A village's own category is published, and its words.csv is a logged input."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from frictionless import validate
+
+from tests.support.publish.shown_county import AUGUST, ShownCounty
+
+WORDS = "content/qingxi/qingshi/words.csv"
+PAGE = "finance/2026-08/index.html"
+
+
+def test_only_a_line_that_changes_a_shown_sum_is_a_correction(tmp_path: Path):
+    county = ShownCounty(tmp_path)
+    county.begin()
+    county.edit(AUGUST, "维修养护", "水渠款")
+    county.publish()
+    before = county.told()
+    assert validate(county.www / "current/qingshi/data/datapackage.json").valid
+
+    county.write(WORDS, "项目,列,写法,算作\nfinance,类别,水渠款,工程建设\n")
+    county.publish()
+    assert county.told() == before
+    assert "水渠款" in county.served(PAGE)
+    assert "工程建设" not in county.served(PAGE)
+
+    county.append(WORDS, "finance,类别,水渠款,代收代付\n")
+    county.publish()
+    assert sorted(county.told()) == sorted([*before, ("2026年8月 财务收支", "改动", "1000.00")])
+    assert "「水渠款」算作代收代付" in county.served(PAGE)
+    assert county.served("data/words.csv") == (county.root / WORDS).read_text()
+    county.run("verify")
