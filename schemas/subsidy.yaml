@@ -3,14 +3,38 @@ title: 补贴发放
 description: 按户或按人发放的补贴：数量、标准和金额
 fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
-  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组]}
-  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者], constraints: {required: true, maxLength: 20}}
-  - {name: 数量, type: number, step: "0.01", finer: true, example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量], constraints: {minimum: "0"}}
-  - {name: 单位, type: string, example: 亩, role: measure, constraints: {enum: [亩, 人, 户, 月, 次, 台, 头, 株, 袋, 份, 个]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", finer: true, example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 本期补贴, 本年补贴, 金额合计, 总补贴额], constraints: {required: true, minimum: "0"}}
-  - {name: 备注, type: string, constraints: {maxLength: 60}}
+  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组, group, village group, villager group, team]}
+  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者, name, full name, household, household head, head of household, householder, recipient, recipient name, beneficiary, farmer, farmer name], constraints: {required: true, maxLength: 60}}
+  - {name: 数量, type: number, step: "0.01", finer: true, example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量, quantity, qty], constraints: {minimum: "0"}}
+  - {name: 单位, type: string, example: 亩, role: measure, aliases: [unit], spellings: {亩: [mu], 人: [person, persons], 户: [household, households], 月: [month, months], 台: [machine, machines], 头: [head]}, constraints: {enum: [亩, 人, 户, 月, 次, 台, 头, 株, 袋, 份, 个]}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", finer: true, example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额, rate, standard, unit rate, subsidy rate], constraints: {minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 本期补贴, 本年补贴, 金额合计, 总补贴额, amount, total, total amount, amount paid, subsidy amount, payment], constraints: {required: true, minimum: "0"}}
+  - {name: 备注, type: string, aliases: [note, notes, remark, remarks, comment, comments], constraints: {maxLength: 200}}
 primaryKey: [编号]
+# 整格是右边的英文时，照左边的词来读。
+glossary:
+  序号: ["no", "#", id, number, serial, serial no, serial number, seq, index]
+  元: [yuan, cny, rmb, ¥]
+  万元: [10k yuan, 10000 yuan, "10,000 yuan"]
+  合计: [total, totals, grand total, sum]
+  小计: [subtotal]
+  电话: [phone, phone number, telephone, mobile]
+  身份证号: [id card, id number, id card number, national id]
+  银行账号: [account number, card number, bank card]
+  月数: [months]
+  人数: [persons, people, household size]
+  月标准: [monthly rate, monthly amount, rate per month]
+  元/月: [yuan/month, cny/month, yuan per month]
+  发放日期: [date, date paid, paid on, payment date]
+  性别: [sex, gender]
+  年龄: [age]
+  住址: [address]
+  原因: [reason]
+  面积: [area, land area, planted area, farmland area]
+  亩: [mu]
+  公顷: [ha, hectare, hectares]
+  每亩标准: [rate per mu, yuan per mu, rate yuan per mu]
+  元/亩: [yuan/mu, cny/mu, rmb/mu, yuan per mu]
 disclosure:
   category: welfare
   question: 谁领了补贴，按什么标准，一共发了多少？

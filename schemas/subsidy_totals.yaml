@@ -14,7 +14,13 @@ fields:
   - {name: 发放方式, type: string, optional: true, example: 一卡通, aliases: [发放渠道, 兑付方式, method, payment method], constraints: {maxLength: 40}}
   - {name: 资金来源, type: string, optional: true, example: 中央财政, aliases: [来源, source, funding source], constraints: {maxLength: 40}}
   - {name: 主管部门, type: string, optional: true, example: 县农业农村局, aliases: [发放单位, 发放部门, agency, department], constraints: {maxLength: 40}}
-  - {name: 备注, type: string, optional: true, aliases: [说明, note, notes, remarks], constraints: {maxLength: 60}}
+  - {name: 备注, type: string, optional: true, aliases: [说明, note, notes, remarks], constraints: {maxLength: 200}}
+glossary:
+  序号: ["no", number]
+  元: [yuan, cny, rmb, ¥]
+  万元: [10k yuan, 10000 yuan, "10,000 yuan"]
+  亩: [mu]
+  合计: [total, totals, grand total]
 disclosure:
   category: welfare
   question: 各项补贴发给多少户，一共多少钱？

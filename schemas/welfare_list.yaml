@@ -3,16 +3,35 @@ title: 低保特困救助公示
 description: 低保、特困供养和临时救助的保障人数、标准和金额；不写原因和身体状况
 fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
-  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 村组, 社, 小组, 所在组, 所属组, 组名, 村小组]}
-  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名], constraints: {required: true, maxLength: 20}}
-  - {name: 类别, type: string, example: 低保, role: category, aliases: [救助类别, 救助类型, 补贴项目], constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
+  - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 村组, 社, 小组, 所在组, 所属组, 组名, 村小组, group, village group, villager group, team]}
+  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, name, full name, household, household head, head of household, householder, recipient, recipient name, beneficiary, farmer, farmer name], constraints: {required: true, maxLength: 60}}
+  - {name: 类别, type: string, example: 低保, role: category, aliases: [救助类别, 救助类型, 补贴项目, category], constraints: {required: true, enum: [低保, 特困供养, 临时救助]}}
   - {name: 保障人数, type: integer, unit: 人, example: "2", aliases: [享受人数, 人数, 保障人口], constraints: {minimum: "1"}}
-  - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次, aliases: [月数], constraints: {minimum: "1"}}
-  - {name: 单位, type: string, example: 月, role: measure, constraints: {enum: [月, 次]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元), 月发放金额, 月补助金额, 月救助金额, 月低保金, 月金额], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金, 补贴金额, 补助金额, 低保金], constraints: {required: true, minimum: "0"}}
+  - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次, aliases: [月数, quantity, qty], constraints: {minimum: "1"}}
+  - {name: 单位, type: string, example: 月, role: measure, aliases: [unit], spellings: {月: [month, months]}, constraints: {enum: [月, 次]}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元), 月发放金额, 月补助金额, 月救助金额, 月低保金, 月金额, rate, standard, unit rate, subsidy rate], constraints: {minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金, 补贴金额, 补助金额, 低保金, amount, total, total amount, amount paid, subsidy amount, payment], constraints: {required: true, minimum: "0"}}
   - {name: 起始年月, type: string, example: "2025-04", constraints: {pattern: "[0-9]{4}-[01][0-9]"}}
 primaryKey: [编号]
+# 整格是右边的英文时，照左边的词来读。
+glossary:
+  序号: ["no", "#", id, number, serial, serial no, serial number, seq, index]
+  元: [yuan, cny, rmb, ¥]
+  万元: [10k yuan, 10000 yuan, "10,000 yuan"]
+  合计: [total, totals, grand total, sum]
+  小计: [subtotal]
+  电话: [phone, phone number, telephone, mobile]
+  身份证号: [id card, id number, id card number, national id]
+  银行账号: [account number, card number, bank card]
+  月数: [months]
+  人数: [persons, people, household size]
+  月标准: [monthly rate, monthly amount, rate per month]
+  元/月: [yuan/month, cny/month, yuan per month]
+  发放日期: [date, date paid, paid on, payment date]
+  性别: [sex, gender]
+  年龄: [age]
+  住址: [address]
+  原因: [reason]
 disclosure:
   category: welfare
   question: 谁家享受低保和救助，按什么标准，发了多少？

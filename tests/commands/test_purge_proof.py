@@ -62,7 +62,7 @@ def test_two_rows_keys_or_entries_are_never_joined(text: str):
 
 
 def test_a_full_cell_stays_valid_and_its_ledger_stays_up(county: Repo):
-    changed(county.root, LEDGER, (PLAIN, f"付{NAME}{'修路' * 27}款"))
+    changed(county.root, LEDGER, (PLAIN, f"付{NAME}{'修路' * 97}款"))
 
     done = erase(county)
 
@@ -72,7 +72,7 @@ def test_a_full_cell_stays_valid_and_its_ledger_stays_up(county: Repo):
 
 
 def test_the_mark_of_an_erasure_does_not_lift_a_cell_s_limit(county: Repo):
-    changed(county.root, LEDGER, (PLAIN, f"{REMOVED}{'修路' * 30}"))
+    changed(county.root, LEDGER, (PLAIN, f"{REMOVED}{'修路' * 100}"))
 
     assert "[cell-length]" in cunwu("check", "--root", county.root).stdout
 

@@ -12,7 +12,10 @@ from tests.support.counties import changed, county_at
 
 FINANCE, PURCHASE = "schemas/finance.yaml", "schemas/purchase.yaml"
 COLUMN = "role: receipts, optional: true, "
-NOTE = "{name: 备注, type: string, aliases: [附注], constraints: {maxLength: 100}}"
+NOTE = (
+    "{name: 备注, type: string, aliases: [附注, note, notes, remark, remarks, comment, comments], "
+    "constraints: {maxLength: 300}}"
+)
 
 
 def problem(root: Path) -> SetupError:
@@ -32,7 +35,7 @@ def test_a_schema_says_which_columns_may_be_absent(tmp_path: Path):
 
 @pytest.mark.parametrize("constraint", ["required", "unique"])
 def test_an_optional_field_is_neither_required_nor_unique(tmp_path: Path, constraint: str):
-    other = NOTE.replace("maxLength: 100", f"{constraint}: true").replace(
+    other = NOTE.replace("maxLength: 300", f"{constraint}: true").replace(
         "string,", "string, optional: true,"
     )
     found = problem(changed(county_at(tmp_path), FINANCE, (NOTE, other)))
@@ -58,7 +61,7 @@ def test_receipts_may_be_absent_and_of_any_length(tmp_path: Path, other: str):
 
 
 def test_a_table_has_one_column_of_receipts(tmp_path: Path):
-    second = NOTE.replace("string,", f"string, {COLUMN}").replace("constraints: {maxLength: 100}", "unit: 张")
+    second = NOTE.replace("string,", f"string, {COLUMN}").replace("constraints: {maxLength: 300}", "unit: 张")
 
     assert "一列票据" in problem(changed(county_at(tmp_path), FINANCE, (NOTE, second))).problem
 

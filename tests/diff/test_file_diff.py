@@ -102,3 +102,15 @@ def test_a_table_of_no_known_item_is_compared_by_all_its_rows_hold(config: Count
     found = changed(config, "content/x/y/z/a.csv", b"a,b\n1,2\n", b"b,a\n2,1\n3,4\n")
 
     assert [row.cells for row in found.tables[0].entered.added] == [("3", "4")]
+
+
+@pytest.mark.parametrize(
+    "below", ["", "002,2026-03-31,,扎账,村集体,银行,,70,90,,,\n"], ids=["read", "refused"]
+)
+def test_a_column_that_no_page_shows_is_in_no_difference(config: CountyConfig, below: str):
+    text = f"{HEAD.strip()},经手人\n{ROW.strip()},刘某\n{below}"
+
+    told = repr(changed(config, LEDGER, None, text.encode()))
+
+    assert "1000.00" in told and "刘某" not in told
+    assert not changed(config, LEDGER, text.encode(), text.replace("刘", "王").encode())

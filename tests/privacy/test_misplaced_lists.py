@@ -100,3 +100,27 @@ def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table:
         folders.holds_list(f"content/dong/xi/{folder}/2026.csv", table.replace(";", "\n").encode)
         == is_refused
     )
+
+
+@pytest.mark.parametrize(
+    ("item", "heading", "cell", "is_refused"),
+    [
+        ("finance", "收款人", "张大山", True),
+        ("finance", "Paid To", "Zhang", True),
+        ("finance", "对方", "", False),
+        ("finance", "经手人", "张大山", False),
+        ("appraisal", "姓名", "张大山", False),
+    ],
+)
+def test_hook_and_server_stop_a_filled_column_of_private_persons(tmp_path, item, heading, cell, is_refused):
+    repo, text = county(tmp_path), f"十月的账\n日期;摘要;支出;{heading}\n2026-10-08;修路;300;{cell}\n"
+    repo.write(f"content/dong/xi/{item}/2026-10.csv", text.encode("gb18030"))
+    repo.git("add", "--all")
+    staged = [leak.kind for leak in scan_staged(repo.root)]
+    repo.commit()
+
+    assert (
+        staged
+        == [leak.kind for leak in scan_range(repo.root, "main~1..main")]
+        == ["party-column"] * is_refused
+    )

@@ -22,6 +22,7 @@ from generator._internal.diff.text_table import (
     parse_text_table,
     table_of,
 )
+from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.messages import N_, WORDING, _
 from generator._internal.model.finding import Finding
@@ -176,7 +177,20 @@ def tables_by_part(
         return table
     if is_list:
         return {"": _facts_table(_list_facts(len(table), _sums(table, subject.schema)))}
-    return {"": table}
+    table = _known_columns(table, subject.schema)
+    return table if isinstance(table, CompareProblem) else {"": table}
+
+
+def _known_columns(table: TextTable, schema: TableSchema) -> TextTable | CompareProblem:
+    """Return a table without the columns that no page shows; a file that was refused still has them."""
+    if not schema.fields or {field.name for field in schema.fields}.issuperset(table.columns):
+        return table
+    known = Vocabulary(schema)
+    kept = [at for at, name in enumerate(table.columns) if known.field_called(name) or known.is_amount(name)]
+    if not kept:
+        return CompareProblem(_("这份文件不是一份填好的记录"), 1)
+    rows = [tuple(row[at] for at in kept) for row in table.rows()]
+    return TextTable(tuple(table.columns[at] for at in kept), rows, table.lines)
 
 
 def respelt_table(content: bytes, schema: TableSchema, path: str) -> TextTable | CompareProblem | None:

@@ -143,6 +143,8 @@ class TableSchema:
     is_optional: bool = False
     # Further columns or keys that a file may have without a reminder. They are never read.
     unshown: tuple[str, ...] = ()
+    # English phrases, each with the Chinese word that the reader of tables takes it for.
+    glossary: tuple[tuple[str, str], ...] = ()
     open_fields: Mapping[str, Field] = field(init=False, repr=False, compare=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 

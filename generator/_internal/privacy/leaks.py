@@ -10,6 +10,7 @@ from generator._internal.model.frozen import frozen
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
 PERSON_LIST = "person-list"
+PARTY_COLUMN = "party-column"
 UNUSED = "allowance-unused"
 
 

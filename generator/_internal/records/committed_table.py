@@ -57,7 +57,7 @@ def read_committed(
             time,
             answers,
             reporter,
-            NamedColumns(),
+            NamedColumns(village),
             [other for other in tables if other is not table],
         )
         for table in tables

@@ -15,7 +15,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.canonical_form import plain_columns, read_canonical
-from generator._internal.records.row_doubts import OF_A_COLUMN, as_reminder
+from generator._internal.records.row_doubts import BESIDE_THE_ROWS, OF_A_COLUMN, as_reminder
 from generator._internal.records.source_file import SIZE_LIMIT
 from generator._internal.records.table_reader import TableReader
 
@@ -105,8 +105,7 @@ def saved_table(content: bytes, schema: TableSchema, file: str = "") -> SavedTab
     if isinstance(text, Finding):
         return None
     saved = _read_saved(text, file, TableReader(schema), None)
-    # A total that was not corrected with its row leaves the rows as they are.
-    return None if _has_error([one for one in saved.findings if one.code != "total-wrong"]) else saved
+    return None if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]) else saved
 
 
 def canonical_csv(content: bytes, schema: TableSchema, file: str = "") -> bytes:

@@ -12,7 +12,7 @@ from generator._internal.model.item import TableSchema
 # One of these findings stands for its whole column.
 OF_A_COLUMN = ("date-ambiguous", "number-ambiguous")
 # With these errors, every row is read all the same.
-BESIDE_THE_ROWS = ("total-wrong", "header-unknown", "header-personal")
+BESIDE_THE_ROWS = ("total-wrong", "header-personal")
 _NAMES = {
     Role.OPENING: ("上月结转",),
     Role.CLOSING: ("本月结余",),

@@ -19,6 +19,11 @@ from generator._internal.tables.columns.added_columns import widened
 from generator._internal.tables.columns.map_columns import Adviser, plan_columns
 from generator._internal.tables.heading.split_tables import SheetTable, is_export
 from generator._internal.tables.layouts.ditto_marks import without_ditto_marks
+from generator._internal.tables.layouts.english_words import (
+    chinese_labels,
+    restore_own_words,
+    with_chinese_heading,
+)
 from generator._internal.tables.layouts.minus_payments import normalise_signs
 from generator._internal.tables.layouts.red_figures import read_red_figures
 from generator._internal.tables.layouts.section_labels import with_label_values
@@ -44,6 +49,8 @@ def read_table(
     """Return the reading of ``table`` under the schema of ``vocabulary``; ``neighbours`` share its sheet."""
     schema, titles = vocabulary.schema, answers.titles or table.titles
     span = (time.period.start, time.period.end) if time.period else time.span
+    written, labels = grid, chinese_labels(grid, table, vocabulary)
+    grid, table = grid.with_cells(labels), with_chinese_heading(table, vocabulary)
     plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
     constants = adviser.constants(plan)
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
@@ -68,6 +75,7 @@ def read_table(
     reading.rows = read_rows_of(
         reading.filled, table, plan, schema, options, constants, reporter, answers, unit.rows
     )
+    restore_own_words(reading, written, labels)
     return reading
 
 

@@ -145,7 +145,7 @@ class Reversals(Rule):
         for index in _rows_with_right_balance(rows.resource, negative):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
             is_linked = any(rows.table.column(name)[index] for name in self.unless)
-            if not is_linked and not any(word in explanation for word in self.words):
+            if not is_linked and not any(word.lower() in explanation.lower() for word in self.words):
                 message_args = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
                 yield Finding.of(
                     "reversal-untold", rows.place(index, self.column), column=self.column, **message_args

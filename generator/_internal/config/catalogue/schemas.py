@@ -305,11 +305,15 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
     form, unshown = section.section("short"), section.texts("unshown")
     fields = with_short_spellings(fields, form)
     short = load_short_form(form)
+    words = None if title else section.section("glossary")
+    glossary = _spellings(words, words.names()) if words else ()
     is_optional = bool(title) and section.flag("optional")
     if title:
         title = section.text("title", title)
         section.close()
-    return TableSchema(fields, primary_key, title, short, is_optional=is_optional, unshown=unshown)
+    return TableSchema(
+        fields, primary_key, title, short, is_optional=is_optional, unshown=unshown, glossary=glossary
+    )
 
 
 def _field(section: Section, privacy: Mapping[str, str]) -> Field:

@@ -14,7 +14,7 @@ from generator._internal.system.lazy_regex import lazy_regex
 MOST_DECIMALS = 8
 NOTHING = ("-", "--", "---", "—", "——", "–", "/", "\\", "无", "〇", "没有")
 _AMOUNT = lazy_regex(
-    r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|人民币)?(?P<minus2>[-−+])?"
+    r"(?P<open>\()?(?P<minus>[-−+])?(?:¥|RMB|CNY|人民币)?(?P<minus2>[-−+])?"
     r"(?P<whole>[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?P<fraction>\.[0-9]+)?"
     r"(?P<unit>[十百千万亿]{0,2})(?:元|块)?整?(?P<close>\))?"
 )

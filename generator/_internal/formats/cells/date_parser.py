@@ -41,6 +41,16 @@ _CHINESE_DAY = lazy_regex(
 )
 _DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
 _MONTH = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月份?|[./-]([0-9]{1,2}))")
+MONTHS = (
+    *("january", "february", "march", "april", "may", "june"),
+    *("july", "august", "september", "october", "november", "december"),
+)
+MONTH_NAME = "|".join((*MONTHS, "sept", *(name[:3] for name in MONTHS)))
+# 5 October 2026, Oct 5, 2026 and 5-Oct-26. Oct-26 is what a spreadsheet makes of a month.
+_ENGLISH_DAY = lazy_regex(
+    rf"(?:([0-9]{{1,2}})(?:st|nd|rd|th)?[ -])?({MONTH_NAME})\.?(?(1)| ([0-9]{{1,2}})(?:st|nd|rd|th)?)"
+    r"(?:,? ([12][0-9]{3})|-(?:20)?([0-9]{2}))?"
+)
 _EPOCH_1900, _EPOCH_1904 = date(1899, 12, 30), date(1904, 1, 1)
 # A serial number outside these years is a typing mistake.
 _FIRST, _LAST = date(1950, 1, 1), date(2099, 12, 31)
@@ -88,6 +98,10 @@ def _without_time(text: str) -> str:
     if packed is not None:
         return packed[1]
     text = _TIME.sub("", text, count=1)
+    if english := _ENGLISH_DAY.fullmatch(text.lower()):
+        month = next(number for number, name in enumerate(MONTHS, 1) if name.startswith(english[2]))
+        year = english[4] or (english[5] and f"20{english[5]}")
+        return f"{f'{year}年' if year else ''}{month}月{english[1] or english[3]}日"
     chinese_date = _CHINESE_DAY.fullmatch(normalise_label(text))
     if chinese_date is None:
         return text

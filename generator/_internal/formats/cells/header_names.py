@@ -11,7 +11,13 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
-from generator._internal.formats.cells.normalise_label import normalise_label, plain_heading, without_brackets
+from generator._internal.formats.cells.glossary import Glossary
+from generator._internal.formats.cells.normalise_label import (
+    folded,
+    normalise_label,
+    plain_heading,
+    without_brackets,
+)
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.system.lazy_regex import lazy_regex
@@ -61,6 +67,7 @@ _LEDGER = {
         "(?:款项|资金|收支|开支|经费)?(?:来源|事由|项目|内容)?[及和与、/]?(?:用途|事由|事项|摘要|说明)"
     ),
 }
+_BILINGUAL = lazy_regex(r"([\u4e00-\u9fff]+)[\s/]*([A-Za-z]+)")
 _CODE = lazy_regex(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
 _TOTALS = ("合计", "小计", "总计", "共计", "总额", "总数")
 _DEBIT = lazy_regex("[借贷]方?(?:金额|发生额)?(?:/?元)?")
@@ -112,12 +119,27 @@ class Vocabulary:
         names: dict[str, Field] = {}
         for column in self.schema.fields:
             for alias in column.aliases:
-                names.setdefault(normalise_label(alias), column)
+                names.setdefault(folded(alias), column)
             if column.name.endswith("号"):
                 names.setdefault(normalise_label(column.name[:-1] + "编号"), column)
         # A column's name takes precedence over another column's alias.
-        names |= {normalise_label(column.name): column for column in self.schema.fields}
+        names |= {folded(column.name): column for column in self.schema.fields}
         return names
+
+    @cached_property
+    def glossary(self) -> Glossary:
+        """Return the schema's English words."""
+        return Glossary(self.schema.glossary)
+
+    def in_chinese(self, heading: str) -> str:
+        """Return a heading in the glossary's words, unless the schema or the clerk knows it as it is."""
+        is_known = folded(heading) in self._names or self.answer(heading) is not None
+        if is_known:
+            return heading
+        both = _BILINGUAL.fullmatch(heading)
+        if both and (self.field_called(both[2]) or self.glossary.heading(both[2]) == both[1]):
+            return both[1]
+        return self.glossary.heading(heading)
 
     @cached_property
     def _confirmed(self) -> dict[str, str]:
@@ -215,7 +237,7 @@ class Vocabulary:
 
     def is_amount(self, label: str) -> bool:
         """Return whether a heading says 金额 while the schema separates income and expense."""
-        return bool(self.sides) and without_brackets(label)[0] in _AMOUNT
+        return bool(self.sides) and without_brackets(self.in_chinese(label))[0] in _AMOUNT
 
     def is_signed_amount(self, label: str) -> bool:
         """Return whether a heading says 收支金额: income and expense, told apart by their signs."""
@@ -235,9 +257,9 @@ class Vocabulary:
             return next((column for column in self.schema.fields if column.name == name), None)
         if ("借" in whole or "贷" in whole) and (side := self.side_in_brackets(label)):
             return side
-        whole = plain_heading(label)
+        whole = folded(plain_heading(self.in_chinese(label)))
         name, _bracket, unit = whole.removesuffix(")").rpartition("(")
-        if (counted := self._names.get(name)) and unit == counted.unit and whole not in self._names:
+        if (counted := self._names.get(name)) and unit == folded(counted.unit) and whole not in self._names:
             return counted
         stripped, notes = without_brackets(whole)
         known_field = self._names.get(stripped)
@@ -248,7 +270,7 @@ class Vocabulary:
         ):
             stripped = whole
         found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
-        if found is None and stripped in SERIAL:
+        if found is None and stripped.upper() in SERIAL:
             return self.serial_field
         return found
 
@@ -274,7 +296,11 @@ class Vocabulary:
         found = [
             (len(name), column)
             for name, column in self._names.items()
-            if column.name in free and len(name) > 1 and name in words and spans <= set(column.name)
+            if column.name in free
+            and len(name) > 1
+            and name in words
+            and not name.isascii()
+            and spans <= set(column.name)
         ]
         longest = max((length for length, _column in found), default=0)
         best_matches = {column.name: column for length, column in found if length == longest}

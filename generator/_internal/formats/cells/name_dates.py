@@ -5,15 +5,12 @@ from __future__ import annotations
 import re
 import unicodedata
 
+from generator._internal.formats.cells.date_parser import MONTHS
 from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.model.period import Period
 
-_MONTHS = (
-    *("january", "february", "march", "april", "may", "june"),
-    *("july", "august", "september", "october", "november", "december"),
-)
 _WORDS = {
-    **{name[:length]: f"{number}月" for number, name in enumerate(_MONTHS, 1) for length in (3, 4, None)},
+    **{name[:length]: f"{number}月" for number, name in enumerate(MONTHS, 1) for length in (3, 4, None)},
     **{name: f"第{number}" for number, name in enumerate(("first", "second", "third", "fourth"), 1)},
     **dict.fromkeys(("st", "nd", "rd", "th"), ""),
     "quarter": "q",

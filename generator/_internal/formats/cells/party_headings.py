@@ -31,6 +31,7 @@ _HEADINGS = tuple(
         (2, "approver|(?:approved|authori[sz]ed)by"),
     )
 )
+_VILLAGER = lazy_regex(f"(?:姓名|户主|农户|(?:承[包租]|捐[款赠]|[交缴]费|受益)[人户]){_SIGNED}")
 _JOINERS = lazy_regex("[()/、及和与或&]")
 
 
@@ -46,4 +47,5 @@ def party_headed(heading: str) -> tuple[int, int] | None:
 def names_private_party(heading: str) -> bool:
     """Return whether a heading, or a part of it, is of those who paid or were paid, and not of officials."""
     parties = map(party_headed, (heading, *_JOINERS.split(plain_heading(heading))))
-    return any(party and PLACES[party[1]] == 0 for party in parties)
+    is_party = any(party and PLACES[party[1]] == 0 for party in parties)
+    return is_party or _VILLAGER.fullmatch(without_brackets(heading)[0]) is not None

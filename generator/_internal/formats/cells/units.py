@@ -33,6 +33,10 @@ _UNIT = (
 _UNITS = lazy_regex(_UNIT)
 # 万元 is a unit wherever no number appears before it; 元 also ends words, so it needs 单位 or brackets.
 _UNIT_STATEMENT = lazy_regex(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
+_ENGLISH_SCALE = lazy_regex(
+    "(?i:(?:units?:|(?:^|[(]|amounts|figures)in)(?:CNY|RMB)?"
+    "(?:(10,?000|10k|ten-?thousand)|1,?000|thousand)(?![,0-9]))"
+)
 _ENDS_IN_UNIT = lazy_regex("(?<![0-9])([十百千万亿]{1,2}元)$")
 _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
@@ -76,7 +80,7 @@ def unit_called(factor: Decimal) -> str:
 
 def stated_factors(text: str) -> list[Decimal]:
     """Return the factor of each unit of money that a text states: 单位：亩、万元."""
-    words = normalise_label(text)
+    words = _ENGLISH_SCALE.sub(lambda scale: "(万元)" if scale[1] else "(千元)", normalise_label(text))
     plain = {unit for match in _UNIT_STATEMENT.finditer(words) for unit in _UNITS.findall(match[0])}
     units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
     return list(dict.fromkeys(filter(None, map(money_factor, units))))

@@ -73,6 +73,13 @@ KINDS: dict[str, Wording] = {
         MOVE_LIST,
         at_desk=N_("这一处不用改表，请告诉县里"),
     ),
+    "party-column": Wording(
+        N_("有「收款人」「对方」这样写着个人的列，不能进公开的仓库：历史里的姓名撤不下"),
+        N_(
+            "请删去这一列，或把文件移出仓库，用 cunwu import 导入。已经推送出去的，请管理员用 cunwu privacy purge 清除历史"
+        ),
+        at_desk=N_("这一处不用改表，请告诉县里"),
+    ),
     "birth-date": Wording(
         N_("可能是某人的出生日期"), _CONFIRM, "warning", at_desk=N_("请删去；确需公开的，请告诉县里")
     ),

@@ -361,7 +361,7 @@ RECORDS: dict[str, Wording] = {
     "cell-length": Wording(
         N_("有 {length} 个字，应当{limit}"),
         N_("请改写到合要求的字数"),
-        example="finance/2026-02.csv 第 6 行「摘要」 | length=61 | limit=最多 60 个字",
+        example="finance/2026-02.csv 第 6 行「摘要」 | length=201 | limit=最多 200 个字",
     ),
     "cell-pattern": Wording(
         N_("「{value}」的写法不合要求"),

@@ -9,21 +9,24 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 from typing import Any
 
 from generator._internal.config.yaml_document import read_yaml
-from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.formats.cells.normalise_label import folded, without_brackets
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.formats.text_piece import Limits, Piece, Row
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.leaks import PARTY_COLUMN, PERSON_LIST
+from generator._internal.privacy.scan.party_columns import filled_party_columns, is_party_heading
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 SETTINGS, SCHEMAS = "site_config/county.yaml", "schemas/"
 _SETUP = re.compile(rf"(.*/)?(?:({SETTINGS})|{SCHEMAS}[^/]+\.yaml)")
 _NAME = re.compile(rb"""\bname["']?\s*:\s*["']?([a-z0-9_]+)""")
-_TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".et", ".ods", ".docx")
+_SHEETS = (".csv", ".tsv", ".xlsx", ".xlsm", ".xls", ".et", ".ods")
+_TABLES = (*_SHEETS, ".txt", ".docx")
 _SEPARATOR = re.compile(r'[,，;|"\t\r\n]')
 _HEAD_LINES = 20
 _REGISTER = "publications.csv"
@@ -48,6 +51,26 @@ class PublicFolders:
                 self._roots.append(posixpath.normpath(f"{path.removesuffix(SETTINGS)}{folder}").lower() + "/")
             elif name := _NAME.search(content):
                 self._schemas.setdefault(name[1].decode(), []).append(content)
+
+    def leak_in(self, path: str, read: Callable[[], bytes | None]) -> str:
+        """Return the kind of leak that the file at ``path`` is by its place and headings, or ""."""
+        read = cache(read)
+        if self.holds_list(path, read):
+            return PERSON_LIST
+        return PARTY_COLUMN if self._names_parties(path.lower(), read) else ""
+
+    def _names_parties(self, path: str, read: Callable[[], bytes | None]) -> bool:
+        """Return whether a public table has a column of private persons that its item does not publish."""
+        if not path.startswith(tuple(self._roots)) or not path.endswith(_SHEETS):
+            return False
+        content = read() or b""
+        if (text := decode_or_none(content)) is None:
+            headings = set(filter(is_party_heading, _texts(path, content)))
+        else:
+            headings = set(filled_party_columns(text))
+        versions = (one for folder in path.split("/") for one in self._schemas.get(folder, ()))
+        own = {word for one in versions for word in _column_words(_mapping(one))} if headings else set()
+        return not own.issuperset(map(_word, headings))
 
     def holds_list(self, path: str, read: Callable[[], bytes | None]) -> bool:
         """Return whether the file at ``path`` is a list of persons in a public folder."""
@@ -87,20 +110,19 @@ class PublicFolders:
         for host in hosts:
             guest = _disclosure(self._private_schema(host), "also_holds")
             if item in (host, guest) and guest in self._schemas and not self._private_schema(guest):
-                fields = _mapping(self._schemas[guest][-1]).get("fields") or ()
-                return TableSchema(tuple(_field(one) for one in fields if isinstance(one, dict)))
+                return _table_schema(_mapping(self._schemas[guest][-1]))
         return None
 
     def _is_in_place_of(self, item: str, name: str, content: bytes) -> bool:
         """Return whether a public item's file has a column of persons that the item does not have."""
         if not name.endswith(".csv"):
             return self._has_headings(name, content)
-        own = b"".join(self._schemas[item])
+        own = b"".join(self._schemas[item]).replace(b" ", b"")
         first = content.partition(b"\n")[0].strip().split(b",")
         if len(first) > 1 and all(cell and cell in own for cell in first):
             return False
         for line in (decode_or_none(content) or "").split("\n", _HEAD_LINES)[:_HEAD_LINES]:
-            texts = {without_brackets(text)[0] for text in _SEPARATOR.split(line)}
+            texts = set(map(_word, _SEPARATOR.split(line)))
             if self._are_headings({text for text in texts if text.encode() not in own}, texts):
                 return True
         return False
@@ -118,7 +140,7 @@ class PublicFolders:
 
     def _has_headings(self, name: str, content: bytes) -> bool:
         """Return whether a table has what a list calls its persons, and what it calls their amounts."""
-        texts = {without_brackets(text)[0] for text in _texts(name, content)}
+        texts = set(map(_word, _texts(name, content)))
         return self._are_headings(texts, texts)
 
 
@@ -133,16 +155,36 @@ def _disclosure(schema: Mapping[str, Any], key: str) -> str:
     return str(section.get(key, "")) if isinstance(section, dict) else ""
 
 
+def _table_schema(written: Mapping[str, Any]) -> TableSchema:
+    fields = tuple(_field(one) for one in written.get("fields") or () if isinstance(one, dict))
+    words = written["glossary"] if isinstance(written.get("glossary"), dict) else {}
+    return TableSchema(fields, glossary=tuple((str(text), word) for word in words for text in words[word]))
+
+
 def _field(written: Mapping[str, Any]) -> Field:
     name, kind, role, unit = (str(written.get(key, "")) for key in ("name", "type", "role", "unit"))
     return Field(name, kind, {}, role, unit, aliases=tuple(map(str, written.get("aliases") or ())))
+
+
+def _word(heading: str) -> str:
+    return folded(without_brackets(heading)[0])
+
+
+def _column_words(node: object) -> Iterator[str]:
+    """Yield the words of a schema among which are all names of its columns."""
+    if isinstance(node, dict):
+        node = [value for key, value in node.items() if key not in ("disclosure", "unshown", "glossary")]
+    if isinstance(node, list):
+        yield from (word for child in node for word in _column_words(child))
+    else:
+        yield _word(str(node))
 
 
 def _headings(schema: Mapping[str, Any], role: str) -> Iterator[str]:
     for field in schema.get("fields") or ():
         if isinstance(field, dict) and field.get("role") == role:
             names = (field.get("name"), *(field.get("aliases") or ()))
-            yield from (normalise_label(str(name)) for name in names)
+            yield from (folded(str(name)) for name in names)
 
 
 def _texts(name: str, content: bytes) -> Iterator[str]:

@@ -32,7 +32,7 @@ from generator._internal.model.size_limits import size_limit
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
-from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak
+from generator._internal.privacy.leaks import UNREADABLE, Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders, is_setup
 from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
@@ -115,8 +115,8 @@ def _misplaced_lists(entries: Sequence[_Entry]) -> Iterator[Leak]:
 
     folders = PublicFolders((one.display_path, read(one)) for one in entries if is_setup(one.display_path))
     for entry in entries:
-        if folders.holds_list(entry.display_path, partial(read, entry)):
-            yield Leak(LeakScanner().shown(entry.display_path), PERSON_LIST, Severity.ERROR)
+        if kind := folders.leak_in(entry.display_path, partial(read, entry)):
+            yield Leak(LeakScanner().shown(entry.display_path), kind, Severity.ERROR)
 
 
 def _scanned_pictures(

@@ -35,7 +35,7 @@ from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.size_limits import size_limit
 from generator._internal.privacy.allowlist import FILE, Allowlist, load_allowances
 from generator._internal.privacy.extractors.extract import read_file
-from generator._internal.privacy.leaks import PERSON_LIST, Leak
+from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, SETTINGS, PublicFolders, is_setup
 from generator._internal.privacy.scan.scan_folder import (
@@ -184,9 +184,9 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
         contents = (content or b"" for content in reader.read_all(setup.values()))
         folders = PublicFolders(zip(setup, contents, strict=True))
         for change in changes:
-            if folders.holds_list(change.path, partial(reader.read, change.blob)):
+            if kind := folders.leak_in(change.path, partial(reader.read, change.blob)):
                 name = LeakScanner().shown(printable(change.path))
-                yield Leak(name, PERSON_LIST, Severity.ERROR, where=_location("commit", change.commit))
+                yield Leak(name, kind, Severity.ERROR, where=_location("commit", change.commit))
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:

@@ -13,7 +13,12 @@ from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.cell_parser import ParseOptions, read_cell
 from generator._internal.formats.cells.grid import text_cell
 from generator._internal.formats.cells.header_names import is_unshown_heading
-from generator._internal.formats.cells.normalise_label import folded, normalise_label, without_brackets
+from generator._internal.formats.cells.normalise_label import (
+    folded,
+    listed_word,
+    normalise_label,
+    without_brackets,
+)
 from generator._internal.formats.cells.party_headings import names_private_party, party_headed
 from generator._internal.formats.cells.units import FOREIGN_MONEY, measure_in, money_factor
 from generator._internal.messages import _
@@ -72,7 +77,9 @@ def extra_findings(
 
 
 def _is_for_filing(name: str) -> bool:
-    return is_unshown_heading(name) or party_headed(name) is not None
+    """Return whether a heading is of a filing mark or of those who sign, with or without their office."""
+    starts = range(len(name)) if name.endswith(("人", "员", "主任", "书记", "会计", "签字")) else [0]
+    return any(is_unshown_heading(name[start:]) or party_headed(name[start:]) for start in starts)
 
 
 def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
@@ -83,7 +90,9 @@ def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
     if is_free_text(field):
         # Any text fits, and half of a word of two characters is no likeness: 关系 is not 关联.
         return len(word) > 2 or not (field.is_optional or field.default)
-    if field.type == "string" and "enum" not in field.constraints:
+    if "enum" in field.constraints:
+        return len(word) > 2 or any(listed_word(text, field) for text in set(texts))
+    if field.type == "string":
         return field.is_required and not field.constraints.get("unique")
     return any(isinstance(read_cell(text_cell(text), field, ParseOptions()), str) for text in set(texts))
 
@@ -103,7 +112,7 @@ def _bearing(name: str, texts: Sequence[str], schema: TableSchema) -> str:
         return ""
     words = set(texts)
     figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
-    if not _is_for_filing(name) and holds_money(HeadingLabel(0, "", name), figures, {}):
+    if holds_money(HeadingLabel(0, "", name), figures, {}):
         return _("金额")
     if questions_payment(name, words):
         return _("状态")

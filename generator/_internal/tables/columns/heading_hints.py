@@ -31,7 +31,8 @@ _MONEY = lazy_regex(
 )
 _NOT_MONEY = lazy_regex(
     "面积|亩|数量|[人户月天次台头株张份笔]数|人口|年龄|年份|年度|月份|日期|时间|[号码]$|比例|%|工日|积分|档|级$|率"
-    r"|(?i:(?:no|number|id|ref|reference|code|qty|quantity|year|month|date|#)\.?$)"
+    "|^(?:村民小)?组别?$|^(?:附件|附?单据|票据)数?$|[(]张[)]|页数?$"
+    r"|(?i:(?:group|no|number|(?<!pa)id|ref|reference|code|qty|quantity|year|month|date|#)\.?$)"
 )
 _AMOUNT_LIMIT = 10**7
 

@@ -6,21 +6,31 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 
 from generator._internal.formats.cells.amounts import is_money
+from generator._internal.formats.cells.grid import BLANK
+from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.formats.cells.row_words import balance_role
 from generator._internal.formats.cells.units import MEASURES, money_factor, unit_of_heading
 from generator._internal.messages import _
 from generator._internal.model.finding import Place
 from generator._internal.model.item import Field
+from generator._internal.model.village import Village
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.column_contents import take_turns
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
 from generator._internal.tables.columns.extra_columns import Extra, extra_findings
 from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.heading.split_tables import has_own_heading
+from generator._internal.tables.layouts.single_amount import mark_of
 
+_SECOND_MEANINGS = {"说明": "备注", "类型": "类别", "收支类型": "类别", "科目": "类别"}
 _DIRECTIONS = frozenset(("借", "贷", "平"))
 
 
 class NamedColumns:
     """The adviser of a table that nobody looks at after it is read, so that no guess may stand."""
+
+    def __init__(self, village: Village | None) -> None:
+        self._village = village
 
     def sides(self, draft: BlockDraft) -> int | None:
         """Know no further layout."""
@@ -28,6 +38,11 @@ class NamedColumns:
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
         """Report a field that two columns claim, and a unit that is not its field's."""
+        for column in list(draft.columns):
+            label = next(one for one in draft.labels if one.column == column.index)
+            if _is_namesake(draft, label, column.field):
+                draft.release(label)
+                draft.unplaced.append(label)
         for name, count in Counter(column.field.name for column in draft.columns).items():
             if count > 1:
                 _choose_among(draft, draft.vocabulary.schema.field_named(name))
@@ -40,20 +55,70 @@ class NamedColumns:
 
     def finish(self, draft: BlockDraft, villages: int | None) -> int | None:
         """Report the columns that have content and no field."""
-        labels = [one for one in draft.labels if one in draft.unplaced or one.column == villages]
-        extras = [_extra(draft, label) for label in labels if not _gives_direction(draft, label)]
+        draft.unplaced = [label for label in draft.unplaced if not _repeats_sides(draft, label)]
+        for label in list(draft.unplaced):
+            _take_for_absent(draft, label)
+        for label in (one for one in draft.labels if one.column == villages):
+            self._compare_village(draft, label)
+        extras = [_extra(draft, label) for label in draft.unplaced]
+        # A row without a summary goes by its first text, which must not be a handler's name.
+        draft.plan.cells |= {
+            (row, label.column): BLANK
+            for label in draft.unplaced
+            for row, text in draft.cells.texts(label).items()
+            if not balance_role(text)
+        }
         present = {column.field.name for column in draft.columns} | draft.supplied
         found = extra_findings(extras, draft.vocabulary.schema, present, of_persons=draft.reporter.hides_all)
         draft.plan.findings += map(CellFinding, found)
         return None
+
+    def _compare_village(self, draft: BlockDraft, label: HeadingLabel) -> None:
+        """Report a column of villages that names another one than the file's own."""
+        if (village := self._village) is None:
+            return
+        own = [name.removesuffix("村") for name in (village.name, village.slug, *village.former_names)]
+        for row, text in draft.cells.texts(label).items():
+            if not any(name in text.lower() for name in own):
+                draft.report("title-village", row, village=village.name)
+                return
 
     def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
         """Give no field a value that the file does not state."""
         return {}
 
 
-def _gives_direction(draft: BlockDraft, label: HeadingLabel) -> bool:
-    return set(draft.cells.texts(label).values()) <= _DIRECTIONS and draft.in_role("balance") is not None
+def _is_namesake(draft: BlockDraft, label: HeadingLabel, field: Field) -> bool:
+    """Return whether a column has a field's heading, and its cells show that it means another thing."""
+    if field.role == "receipts" and not has_own_heading(draft.grid, draft.table, draft.vocabulary.schema):
+        texts = draft.cells.texts(label).values()
+        return bool(texts) and not any("sha256:" in text for text in texts)
+    if field.role == "account" and label.text.endswith("方式"):
+        # How each payment was made names accounts only if every row, the opening too, names one.
+        by_row = draft.cells.texts(label)
+        rows = draft.cells.texts(draft.in_role("lead") or label)
+        return not all(listed_word(by_row.get(row, ""), field) for row in rows)
+    return False
+
+
+def _repeats_sides(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column only gives the side of each balance, or that on which each amount stands."""
+    texts = draft.cells.texts(label)
+    if set(texts.values()) <= _DIRECTIONS and draft.in_role("balance"):
+        return True
+    sides = {
+        side: draft.cells.figures(one) for side in draft.vocabulary.sides if (one := draft.in_role(side))
+    }
+    marks = [(row, mark_of(text)) for row, text in texts.items() if not balance_role(text)]
+    return all(sides.get(mark, {}).get(row) for row, mark in marks)
+
+
+def _take_for_absent(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Map a heading of several meanings to the one that is left: 说明 beside 摘要 holds remarks."""
+    name = _SECOND_MEANINGS.get(label.text)
+    field = next((field for field in draft.vocabulary.schema.fields if field.name == name), None)
+    if field and not draft.labels_of(name) and not any(map(mark_of, draft.cells.texts(label).values())):
+        draft.take(label, field)
 
 
 def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
@@ -70,12 +135,20 @@ def _choose_among(draft: BlockDraft, field: Field) -> None:
     own = [label for label in labels if label.text == field.name]
     if not own and field.role == "lead" and take_turns(draft.grid, draft.cells.entries, mapped):
         return
+    if not own and field.role == "lead" and len({label.text for label in labels}) == len(labels):
+        own = [max(labels, key=lambda label: _summary_rank(draft, label))]
     if len(own) != 1:
         draft.report("header-duplicate", draft.table.heading.row, under=field.name, column=field.name)
     # Beside a column under its own name, an alias means something else.
     for label in (label for label in labels if label != (own or labels)[0]):
         draft.release(label)
         draft.unplaced += [label] if len(own) == 1 else []
+
+
+def _summary_rank(draft: BlockDraft, label: HeadingLabel) -> tuple[int, bool, int]:
+    """Rank columns that could name the rows: the fullest, one with no second meaning, the wordiest."""
+    texts = draft.cells.texts(label).values()
+    return len(texts), label.text not in _SECOND_MEANINGS, sum(map(len, texts))
 
 
 def _other_unit(label: HeadingLabel, field: Field) -> str:

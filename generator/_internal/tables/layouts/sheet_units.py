@@ -125,7 +125,7 @@ def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
             if cell.kind is Kind.TEXT:
                 # 单位： and its unit may appear in two cells.
                 text = label + cell.text
-                if "元" in text or "万" in text:
+                if "元" in text or "万" in text or (text[:1].isascii() and " " in text):
                     yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))
                 label = cell.text if cell.text.rstrip(":： ").endswith("单位") else ""
 

@@ -67,7 +67,8 @@ def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dic
     """Return the column that says 收 or 支, 借 or 贷 of most entries, and what it says in each row."""
     rows = draft.cells.figures(amount)
     named = [label for label in draft.labels if draft.vocabulary.states_side(label.text) and label != amount]
-    for label in (*named, *draft.unplaced):
+    categories = draft.labels_of(draft.vocabulary.schema.name_of("category"))
+    for label in (*named, *draft.unplaced, *categories):
         marks = {}
         for row, text in draft.cells.texts(label).items():
             mark = mark_of(text)

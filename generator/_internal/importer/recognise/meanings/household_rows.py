@@ -21,7 +21,9 @@ _MANY = lazy_regex(
     rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
 )
 _COUNT_HEADING, _SEVERAL = re.compile("户数"), lazy_regex("(?:[2-9]|[1-9][0-9]+)户?")
-_BRACKETED, _BETWEEN_NAMES = lazy_regex("[(（][^)）]*[)）]?"), lazy_regex(r"[、,，/／;；&＆+\s和及与]+")
+_BRACKETED = lazy_regex("[(（][^)）]*[)）]?")
+# A name in Latin letters has spaces of its own.
+_BETWEEN_NAMES = lazy_regex(r"(?:[、,，/／;；&＆+和及与]|(?<![A-Za-z.])\s)+")
 _REMARK_HEADING = re.compile("备注|说明")
 _SAYS_SEVERAL = lazy_regex("(?<!第)(?:[两二三四五六七八九2-9]|[1-9][0-9])户|同一?户|一家人")
 _GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")

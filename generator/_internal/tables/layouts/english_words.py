@@ -1,0 +1,36 @@
+"""Lets an English table be read as a Chinese one, while its records keep the writer's own words."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from generator._internal.formats.cells.grid import Cell, Grid, text_cell
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.table_reading import TableReading
+
+
+def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
+    """Return ``table`` with the glossary's words and units in its heading."""
+    labels = tuple(replace(one, lower=vocabulary.in_chinese(one.lower)) for one in table.heading.labels)
+    return replace(table, heading=replace(table.heading, labels=labels))
+
+
+def chinese_labels(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> dict[tuple[int, int], Cell]:
+    """Return the glossary's word for each cell that it has one for, by row and column."""
+    return {
+        (row, column): text_cell(word)
+        for row in ((*table.title_rows, *table.rows) if vocabulary.schema.glossary else ())
+        for column, cell in enumerate(grid.rows[row])
+        if (word := vocabulary.glossary.label(cell.text)) != cell.text
+    }
+
+
+def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tuple[int, int], Cell]) -> None:
+    """Put the ``written`` text back wherever one of ``labels`` has become free text in a record."""
+    for record in reading.records if labels else ():
+        for column in reading.plan.blocks[record.block].columns:
+            label, field = labels.get((record.row, column.index)), column.field
+            if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
+                record.cells[field.name] = written.rows[record.row][column.index].text.strip()
