@@ -51,6 +51,8 @@ _DATA_MODULES = {
     "records/canonical_form.py",
     "config/catalogue/row_rules.py",
     "records/marks_file.py",
+    "records/word_file.py",
+    "checks/own_words.py",
     "site/public_table.py",
     "model/list_commitment.py",
     "exports/export_tables.py",
