@@ -120,7 +120,7 @@ def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(t
     with pytest.warns(RecordsWarning, match="2026-02.csv 有错"):
         table.to_polars()
     path.rename(path.with_name("二月.csv"))
-    with pytest.warns(RecordsWarning, match="没有读 .*2026-2.csv"):
+    with pytest.warns(RecordsWarning, match="没有读 .*二月.csv"):
         list(open_county(root).tables("finance", village="xi"))
 
 

@@ -126,6 +126,49 @@ def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp
     assert "1100.00" in (county.root / FREE).read_text("utf-8")
 
 
+RULES = "村规民约\n2026年6月8日村民会议通过\n第一条 办酒不超过15桌。\n第二条 有纠纷找欧阳某戊调解。\n"
+TALLY = "姓名,职务,得票,结果\n任宝山,主任,534,当选\n欧阳某戊,主任,15,未当选\n"
+DOCUMENTS = {
+    f"{VILLAGE}/village_rules/{WORDS}2026.md": f"# {RULES}",
+    f"{VILLAGE}/village_rules/2025.txt": RULES.replace("2026", "2025"),
+    f"{VILLAGE}/election/2026年8月9日{WORDS}.csv": TALLY,
+}
+
+
+def test_documents_of_each_format_are_corrected_converted_and_purged(county: ShownCounty):
+    for name in ("village_rules", "election"):
+        county.git("checkout", county.git("rev-list", "--max-parents=0", "HEAD"), f"schemas/{name}.yaml")
+        county.edit(f"schemas/{name}.yaml", "category: rules", "category: affairs")
+    for number in ("15", "16"):
+        for file, text in DOCUMENTS.items():
+            county.write(file, text.replace("15", number))
+        county.publish()
+
+    assert kinds(county) == ["改动"] * 3
+    assert county.run("diff", "HEAD~1", "HEAD").count("→") == 3
+
+    purge(county, value="欧阳某戊")
+
+    assert kinds(county) == ["改动"] * 3 + ["清除了个人信息"] * 3
+    assert_proved(county)
+
+    told, (markdown, plain, tally) = county.told(), DOCUMENTS
+    county.git("mv", tally, mistaken := tally.replace(".csv", ".yaml"))
+    county.publish()
+
+    assert "任宝山" in county.served("election/2026-08-09/index.html")
+
+    county.git("mv", plain, plain.replace(".txt", ".md"))
+    for file, page in ((markdown, "village_rules/2026"), (mistaken, "election/2026-08-09")):
+        download = page.replace("/", "-").replace("_", "-")
+        county.write(f"{VILLAGE}/{page}.yaml", county.served(f"data/{download}.yaml"))
+        county.git("rm", file)
+    county.publish()
+
+    assert sorted(county.told()) == sorted(told)
+    assert_proved(county)
+
+
 def advised(county: ShownCounty, file: str) -> str:
     findings = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
     (hint,) = (finding["hint"] for finding in findings if finding["file"] == file)

@@ -34,13 +34,19 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
         return checked
     shown = ShownFiles(config.root / LOG)
     files = {one.path: replace(one, was_shown=shown.last(one) == one.sha256) for one in package.resources}
-    changed = {path for path, one in files.items() if shown.last(one) and not one.was_shown}
+    changed = {
+        path
+        for path, one in files.items()
+        if (shown.last(one) and not one.was_shown) or shown.online_path(path) != path
+    }
     reader = PackageReader(config)
 
     def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:
         resources = tuple(told_apart(with_books(list(versions.values()))))
         found = check_tables(replace(package, resources=resources), config, as_of)
-        return {one.path: one for one in found.resources}
+        # A kept version may have the path of an earlier format.
+        files_of = {one.path: path for path, one in versions.items()}
+        return {files_of[one.path]: one for one in found.resources}
 
     judged = check(files)
     while stopped := _first_stopped(one for path, one in judged.items() if path in changed):
@@ -52,7 +58,7 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
             if not old.is_held_back and _errors(one) <= _errors(old):
                 # The change brings no error of its own: the shown version disagrees in the same way.
                 files[path] = replace(files[path], was_shown=True)
-            elif shown.online(path):
+            elif shown.online(shown.online_path(path)):
                 files[path] = _chosen(files[path], one, earlier.get(path), old)
         judged = check(files)
     return replace(package, resources=tuple(judged.values()))
@@ -82,7 +88,7 @@ def _shown_version(
     resource: Resource, shown: ShownFiles, reader: PackageReader, config: CountyConfig
 ) -> Resource | None:
     """Return the version that was shown last; None where git lacks it, as it does after an erasure."""
-    folder = config.settings.content
+    folder, resource = config.settings.content, replace(resource, path=shown.online_path(resource.path))
     below = resource.path.removeprefix(f"{config.display_path(folder)}/")
     content = committed_version(folder, below, shown.last(resource), canonical_path)
     return None if content is None else replace(reader.read_version(resource, content), was_shown=True)

@@ -7,10 +7,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.model.frozen import frozen
+from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import read_log
 from generator._internal.model.resource import Resource
 from generator._internal.model.shown_records import ShownState, read_aspects
-from generator._internal.records.stored_files import canonical_path
+from generator._internal.records.stored_files import canonical_path, record_key
 
 
 class _Shown(NamedTuple):
@@ -46,6 +47,11 @@ class ShownFiles:
         """Return the SHA-256 of the record's version that the last publication shows, "" if none."""
         shown, path = self._read(), canonical_path(path)
         return "" if path in shown.offline else shown.last.get(path, "")
+
+    def online_path(self, path: str) -> str:
+        """Return ``path``, or the record's path in another format if it is online in that."""
+        others = (f"{record_key(path)}.{suffix}" for suffix in (*FORMATS, "yml", "CSV"))
+        return next(filter(self.online, (path, *others)), path)
 
     def _read(self) -> _Shown:
         if not self.log.is_file():

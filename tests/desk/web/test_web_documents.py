@@ -17,9 +17,11 @@ from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields
 from generator._internal.model.period import read_stem
 from generator._internal.records.document_yaml import document_text, fields_of
+from generator._internal.records.stored_files import record_stem
 from tests.support.desk.clerks import (
     Clerk,
     enrolled,
+    git,
     git_county,
     hand_in,
     one_village,
@@ -61,6 +63,37 @@ def test_a_notice_goes_from_the_form_to_the_public_page(tmp_path: Path):
     )
     run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
     assert "天干物燥" in (county / "site/qingshi/notice/2026-11-20/index.html").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "field"),
+    [
+        ("village_rules/村规民约2019.md", "# 村规民约\n2019年6月8日通过\n\n第一条 {}\n", "条款.0.内容"),
+        (
+            "election/2019年6月8日.csv",
+            "{}\n选举日,2019-06-08\n姓名,职务,得票,结果\n任宝山,主任,534,当选\n",
+            "名称",
+        ),
+    ],
+)
+def test_a_correction_keeps_the_name_and_format_of_its_file(
+    county: Path, tmp_path: Path, file: str, text: str, field: str
+):
+    path = county / "content/qingxi/qingshi" / file
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(text.format("原来的话"), "utf-8")
+    git(county, "add", "--all")
+    git(county, "commit", "-m", "交表")
+    files, clerk = sorted(path.parent.iterdir()), Clerk(county, tmp_path / "home")
+
+    page = begun(clerk, path.parent.name, stem=record_stem(file))
+    hand_in(clerk, filled(clerk, page, shown_fields(page) | {field: "改过的话"}), reason="抄错了")
+    enrolled(clerk)
+    assert "原来的话" in clerk.get(waiting(clerk)).text
+    clerk.follow(reviewed(clerk, waiting(clerk)))
+
+    assert path.read_text("utf-8") == text.format("改过的话")
+    assert sorted(path.parent.iterdir()) == files
 
 
 def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Clerk):

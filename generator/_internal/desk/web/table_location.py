@@ -107,7 +107,8 @@ def location_for(
         period = filed_period(item, upload.document or {}, read_stem(hints.period)[0])
         return replace(hints, period=period.text) if period else hints
     if item.cadence == "standing":
-        return replace(hints, period=str(day.year))
+        is_stored = hints.period.startswith(str(day.year)) and file_of(hints, snapshot).is_file()
+        return hints if is_stored else replace(hints, period=str(day.year))
     file = file_of(hints, snapshot)
     if upload.seen.get(snapshot.config.display_path(file)):
         return hints
@@ -125,7 +126,8 @@ def is_event(item: DisclosureItem) -> bool:
 def has_same_heading(item: DisclosureItem, fields: Mapping[str, str], content: bytes) -> bool:
     """Return whether a document's fields have a heading, and it is that of the file ``content``."""
     lead = item.schema.name_of("lead") or ""
-    return bool(fields.get(lead)) and fields[lead] == fields_of(item, content).get(lead)
+    headings = (fields_of(item, content, f".{suffix}").get(lead) for suffix in item.formats)
+    return bool(fields.get(lead)) and fields[lead] == next(filter(None, headings), None)
 
 
 def free_location(
@@ -144,7 +146,9 @@ def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
     village = snapshot.county.village_named(hints.village)
     folder = village.folder if village is not None else hints.village
     file_stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
-    return stored_file(snapshot.config.settings.content / folder / hints.item, file_stem, "yaml")
+    versions = snapshot.config.catalogue.versions.get(hints.item)
+    others = versions[-1].other_formats if versions else ()
+    return stored_file(snapshot.config.settings.content / folder / hints.item, file_stem, "yaml", *others)
 
 
 def _is_by_year(item: DisclosureItem) -> bool:
@@ -160,8 +164,8 @@ def published_documents(
         return []
     folder = snapshot.config.settings.content / found_village.folder / item.name
     found = []
-    for stem, path in reversed(stored_records(folder, ("yaml",)).items()):
+    for stem, path in reversed(stored_records(folder, item.formats).items()):
         period, _slug = read_stem(stem)
-        heading = fields_of(item, path.read_bytes()).get(item.schema.name_of("lead") or "", "")
+        heading = fields_of(item, path.read_bytes(), path.name).get(item.schema.name_of("lead") or "", "")
         found.append(PublishedDocument(stem, f"{period.title} {heading}".strip()))
     return found

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -11,6 +12,7 @@ from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.quoting import quoted
 from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
+from generator._internal.importer.documents.keep_format import in_format_of
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import (
     StagedTable,
@@ -37,6 +39,7 @@ from generator._internal.records.document_yaml import DocumentText, document_tex
 from generator._internal.records.find_files import County
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.standing_files import stored_file
+from generator._internal.records.stored_files import format_of, record_key
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding
 
 
@@ -71,12 +74,10 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
         *leaks,
         *_check_findings(table, document, target, config, as_of),
     ]
-    for suffix in draft.item.other_formats:
-        if (other := stored_file(target.path.parent, table.stem, suffix)).is_file():
-            twice = Finding.of(
-                "period-duplicate", Place(target.display_path), other=config.display_path(other)
-            )
-            findings.append(CellFinding(twice))
+    if not target.content and not any(finding.finding.is_error for finding in findings):
+        names = map(shlex.quote, (target.display_path, _as_yaml(target)))
+        finding = Finding.of("document-format", Place(target.display_path), files=" ".join(names))
+        findings.append(CellFinding(finding))
     imported = ImportedTable("", table, target, target.state, findings, {(0, leak.cell) for leak in leaks})
     if any(finding.finding.is_error for finding in findings):
         # The build would hold back a document with an error, so it must not be submitted.
@@ -103,7 +104,9 @@ def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> Docum
 
 
 def _path(table: ParsedTable, config: CountyConfig) -> Path:
-    return stored_file(config.settings.content / table.village.folder / table.item.name, table.stem, "yaml")
+    return stored_file(
+        config.settings.content / table.village.folder / table.item.name, table.stem, *table.item.formats
+    )
 
 
 def _line_findings(
@@ -131,9 +134,20 @@ def _target(table: ParsedTable, document: DocumentText, config: CountyConfig) ->
     base, path = config.settings.content, _path(table, config)
     existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
     state = ImportState.NEW if existing is None else ImportState.DIFFERENT
-    if existing is not None and fields_of(table.item, existing) == fields_of(table.item, document.content):
-        state = ImportState.SAME
-    return TargetFile(path, config.display_path(path), document.content, state)
+    content = document.content
+    if existing is not None:
+        fields = fields_of(table.item, content)
+        if fields_of(table.item, existing, path.name) == fields:
+            state = ImportState.SAME
+        if format_of(path.name) != "yaml":
+            content = in_format_of(path.name, existing, table.item, fields) or b""
+    return TargetFile(path, config.display_path(path), content, state)
+
+
+def _as_yaml(target: TargetFile) -> str:
+    """Return the path under which a draft is checked: only in YAML does a line lead to its form field."""
+    path = target.display_path
+    return path if format_of(path) == "yaml" else f"{record_key(path)}.yaml"
 
 
 def _leak_findings(
@@ -144,7 +158,7 @@ def _leak_findings(
     config: CountyConfig,
     day: date,
 ) -> Iterator[CellFinding]:
-    extracted = read_file(target.display_path, document.content)
+    extracted = read_file(_as_yaml(target), document.content)
     leaks = LeakScanner(office_phones).scan(
         target.display_path, extracted, is_content=True, is_new=new_against_file(target.path)
     )
@@ -156,10 +170,10 @@ def _leak_findings(
 def _check_findings(
     table: ParsedTable, document: DocumentText, target: TargetFile, config: CountyConfig, as_of: date
 ) -> Iterator[CellFinding]:
-    staged = StagedTable(table.item, table.period, table.slug, target.display_path, document.content)
+    staged = StagedTable(table.item, table.period, table.slug, _as_yaml(target), document.content)
     package = package_with(table.village, (staged,), (), config)
     for resource in check_village(package, config, as_of).package.resources:
-        if resource.path == target.display_path:
+        if resource.path == staged.display_path:
             for finding in sorted(resource.findings, key=lambda finding: finding.place.sort_key):
                 place = finding.place
                 yield CellFinding(finding, cell=document.field_at(place.line, place.column, table.item))

@@ -276,6 +276,12 @@ DOCUMENTS: dict[str, Wording] = {
         N_("单子里的格子写成「表决.1.应到」；可以填的有：{names}"),
         example="通知.docx | item=通知公告 | name=落款 | names=标题、日期、发布、文号、截止日、举行日、变更、正文",
     ),
+    "document-format": Wording(
+        N_("这一份原来存的文件格式写不下改过的内容"),
+        N_("请先 git mv {files}，再导入，然后一起提交"),
+        at_desk=N_("请管理员把这一份改存为 YAML，再来更正"),
+        example="election/2026.csv | files=2026.csv 2026.yaml",
+    ),
     "document-line-open": Wording(
         N_("原文第 {number} 段还没有着落：{text}"),
         N_("要公开的，用 --keep {number} 照原样收下，或用 --set 填进格子；不收的，加 --leave-out {number}"),

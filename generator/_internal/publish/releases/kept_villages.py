@@ -202,7 +202,9 @@ class SiteChange:
         if slug is None:
             return False
         twins = {f"{record_key(path)}.{suffix}" for suffix in FORMATS} - {path}
-        if any(twin in self.records for twin in twins) and (village := _read_page_states(self.site, slug)):
+        if any(twin in self.records or twin in self.logged for twin in twins) and (
+            village := _read_page_states(self.site, slug)
+        ):
             return path.removeprefix(f"{village.folder}/") in village.records
         return path.rpartition("/")[2] in _VILLAGE_FILES or self._address(path) in self.built_pages(slug)
 

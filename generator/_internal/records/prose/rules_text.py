@@ -18,7 +18,7 @@ from generator._internal.records.prose.days import day_in, named_days
 from generator._internal.records.prose.frame import ISSUER, Lines, read_masthead, read_sign_off
 from generator._internal.records.prose.markdown_lines import markdown_lines
 
-_FRONT_MATTER = re.compile(r"(?s)(---\n.*?\n)---\n")
+_FRONT_MATTER = re.compile(r"(?s)(---\n.*?\n)---(?:\n|$)")
 _LABELLED = re.compile(r"(?:· )?([^:：]{1,30})[:：]\s*(.+)")
 
 
@@ -31,6 +31,8 @@ def rules_document(text: str, head: TableSchema, parts: Mapping[str, TableSchema
     if (front := _FRONT_MATTER.match(text)) and isinstance((stated := read_yaml(front[1])).value, dict):
         document, text = stated, "\n" * front[0].count("\n") + text[front.end() :]
     lines, name = markdown_lines(text.split("\n")), main_list(parts)
+    if not lines and name in document.value:
+        return document
     found, body = _frame(lines, head)
     articles = find_articles(body)
     first = min(articles[0].headings | articles[0].texts) if articles else 0

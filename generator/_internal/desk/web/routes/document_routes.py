@@ -251,7 +251,8 @@ def _load_published_document(
         raise BadFormError(_("没有这一份，请在单子里选。"))
     period, _dash, slug = file_stem.partition("--")
     hints = TableHints(village, item.name, period, slug)
-    return hints, fields_of(item, file_of(hints, snapshot).read_bytes())
+    file = file_of(hints, snapshot)
+    return hints, fields_of(item, file.read_bytes(), file.name)
 
 
 def _is_taken_test(context: AppContext) -> Callable[[Path], bool]:

@@ -327,7 +327,7 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
             continue
         hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
         if location.item.is_document:
-            upload = context.begin_upload((), hints, fields_of(location.item, content))
+            upload = context.begin_upload((), hints, fields_of(location.item, content, location.display_path))
             return context.uploads.save(replace(upload, form=form))
         sheet = as_sheet(content, display_path, location.village, snapshot.config)
         if named := parties.get(display_path):

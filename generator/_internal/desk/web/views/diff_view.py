@@ -74,7 +74,7 @@ def table_changes(
 def _document_changes(location: TablePath, before: bytes | None, after: bytes) -> TableChanges:
     """Return all fields of a new document, or the changed fields of an existing one."""
     item, is_new = location.item, before is None
-    old, new = fields_of(item, before or b""), fields_of(item, after)
+    old, new = (fields_of(item, content, location.display_path) for content in (before or b"", after))
     rows = [
         RowChangeView(
             _WHOLE if is_new else "added" if name not in old else "changed" if name in new else "removed",
