@@ -59,6 +59,7 @@ disclosure:
   question: 村里的钱从哪里来，花到哪里去，还剩多少？
   layout: ledger
   cadence: monthly
+  also_covers: [quarter, half, year]
   also_holds: finance_summary
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-35], community: [RC25-34]}

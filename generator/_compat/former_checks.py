@@ -256,7 +256,7 @@ def transfer_rows(table: Table, options: Options) -> list[bool]:
 
 
 def statement_flows(table: Table, options: Options) -> list[Flow]:
-    return _typed(PeriodBalance, options).flows(table)
+    return [flow for flow in _typed(PeriodBalance, options).flows(table) if isinstance(flow, Flow)]
 
 
 def series_prefix(series: figures.Series, schema: TableSchema, options: Options) -> str:

@@ -37,7 +37,9 @@ CASES = {
         {1: [900], 3: [None]},
         [(3, "balance-gap")],
     ),
-    "only the first needs an opening": ({1: [PAPER], 2: [WATER]}, {2: [None]}, [(1, "opening-missing")]),
+    "no balance was ever stated": ({1: [PAPER], 3: [WATER]}, {1: [None], 3: [None]}, []),
+    "the first opening comes later": ({1: [PAPER], 2: [OPENING, WATER]}, {1: [None], 2: [893]}, []),
+    "a first row that may be the opening": ({1: ["老底子,银行,700,", PAPER]}, {}, [(1, "row-doubt")]),
     "an opening in unknown words": (
         {1: [OPENING], 3: ["老底子,银行,700,", PAPER]},
         {1: [900]},

@@ -51,7 +51,7 @@ def test_a_document_gets_an_outline_that_yaml_can_read(county):
         (("无名村", "finance", "2026-10"), "找不到村"),
         (("青石村", "finances", "2026-10"), "没有公开项目"),
         (("青石村", "finance", "十月"), "不是一个期间"),
-        (("青石村", "finance", "2026Q4"), "请写成类似 2026-10"),
+        (("青石村", "finance", "2026-10-05"), "请写成类似 2026-10"),
         (("青石村", "finance", "2026-09"), "已经存在"),
         (("青石村", "subsidy_standard", "2026"), "不公开"),
     ],

@@ -76,7 +76,7 @@ def test_a_form_that_somebody_filled_in_is_not_overwritten(root, tmp_path):
         (("election",), "是一篇文书"),
         (("finance", "--village", "无名村"), "找不到村「无名村」"),
         (("finance", "--period", "三月"), "不是一个期间"),
-        (("finance", "--period", "2026"), "期间请写成类似 2026-01"),
+        (("finance", "--period", "2026-01-05"), "期间请写成类似 2026-01"),
     ],
 )
 def test_an_item_without_a_form_is_a_mistake_of_use(root, tmp_path, arguments, reason):

@@ -42,7 +42,7 @@ def test_an_item_may_be_registered_by_its_folder_name(tmp_path: Path):
     [
         ("财务收支,2026-01", "财务,2026-01", [f"{REGISTER}:6:项目:register-item", UNPOSTED]),
         ("2026-01,1,", "2026-1,1,", [f"{REGISTER}:6:期间:period-unknown", UNPOSTED]),
-        ("2026-01,1,", "2026Q1,1,", [f"{REGISTER}:6:期间:period-kind", UNPOSTED]),
+        ("2026-01,1,", "2026-01-05,1,", [f"{REGISTER}:6:期间:period-kind", UNPOSTED]),
         ("2026-01,1,", "2026-01,0,", [f"{REGISTER}:6:次:cell-minimum", UNPOSTED]),
         ("2026-01,1,", "2026-01,一,", [f"{REGISTER}:6:次:cell-type", UNPOSTED]),
         (

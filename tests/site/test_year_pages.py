@@ -240,6 +240,7 @@ def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(co
     for quarter in ("2026Q2", "2026Q3"):
         path = f"finance_summary/{quarter}.csv"
         county.put(path, (ROOT / "content/qingxi/qingshi" / path).read_bytes())
+    county.put("finance_summary/2026-08.csv", "项目,金额\n支出,30\n".encode())  # its quarter has it too
     rows = [row for row in rows_of("qingshi", "2026") if row["月"] >= "2026-04"]
     site = county.site()
     text = text_of(site, "year/")

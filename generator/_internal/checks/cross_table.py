@@ -97,7 +97,7 @@ class CrossTotal(CrossRule):
         """
         period = rows.resource.period
         other_sums = self.other_sums(rows.context.others.get(self.item, ()), period)
-        if other_sums is None:
+        if other_sums is None or any(map(rows.table.has_default, self.by)):
             return
         at = self.other_by.index(self.if_used) if self.if_used in self.other_by else None
         for key, (stated, index) in self._sums(rows).items():

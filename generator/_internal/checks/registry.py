@@ -111,7 +111,8 @@ def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]
 
     The comparison restarts where a later version of the item identifies accounts by other columns.
     """
-    for check, same in groupby(resources, key=lambda resource: resource.item.check(Continuity)):
+    strands = sorted(resources, key=lambda one: one.strand)
+    for (check, _strand), same in groupby(strands, key=lambda one: (one.item.check(Continuity), one.strand)):
         if check is not None:
             yield from continuity(list(same), nil)
 

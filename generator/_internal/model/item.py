@@ -104,6 +104,8 @@ class RowRules(NamedTuple):
     period_kind: str | None = None
     # Of a ledger: each word that suggests a category, with its side.
     keywords: tuple[tuple[str, str], ...] = ()
+    # Of a statement that may be laid out freely: its words for opening, income, expense and closing.
+    statement: tuple[str, ...] = ()
 
 
 @frozen
@@ -327,6 +329,8 @@ class DisclosureItem:
     also_holds: str = ""
     # Like ``suggested``, but for a category in the village's own word, and on either side.
     proposed: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    # The kinds of period that a file may cover besides that of the cadence.
+    also_covers: tuple[str, ...] = ()
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:
@@ -370,7 +374,8 @@ class DisclosureItem:
 
     def takes(self, kind: str) -> bool:
         """Return whether a file of this item may cover a period of ``kind``."""
-        return self.period_kind in (None, kind) or (kind == "year" and bool(self.yearly))
+        is_yearly = kind == "year" and bool(self.yearly)
+        return self.period_kind in (None, kind) or kind in self.also_covers or is_yearly
 
     @property
     def is_ledger(self) -> bool:

@@ -86,6 +86,14 @@ class Period:
         """Return the period of the same kind that begins the day after this one ends."""
         return Period.holding(self.end + timedelta(days=1), self.kind)
 
+    def leads_to(self, other: Period) -> bool:
+        """Return whether ``other``, of whatever kind, begins the day after this one ends."""
+        return (other.start - self.end).days == 1
+
+    def overlaps(self, other: Period) -> bool:
+        """Return whether the two have a day in common."""
+        return self.start <= other.end and other.start <= self.end
+
     def parts(self, kind: str) -> list[Period]:
         """Return the months, quarters or halves that this period touches, in order."""
         return sorted({Period.holding(date(self.start.year, month, 1), kind) for month in self.months})

@@ -95,6 +95,13 @@ class Resource:
         return stem_of(self.period, self.slug)
 
     @property
+    def strand(self) -> str:
+        """Return what the tables that continue each other share: a year's sums repeat its quarters'."""
+        return (
+            self.period.kind if self.period.kind in self.item.also_covers and not self.item.is_ledger else ""
+        )
+
+    @property
     def is_held_back(self) -> bool:
         """Return whether an error keeps this resource off the pages."""
         # Fast path: this runs a dozen times per resource, and few resources have findings.

@@ -17,6 +17,7 @@ from generator._internal.model.resource import WORDS
 from generator._internal.model.village import Township, Village
 from generator._internal.records.guest_tables import is_guest
 from generator._internal.records.source_file import SourceFile
+from generator._internal.records.standing_files import stored_file
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, PARTIES_SUFFIX
 from generator._internal.records.village_file import (
     last_readable,
@@ -325,6 +326,16 @@ def placed(file: SourceFile, config: CountyConfig) -> SourceFile:
     if isinstance(content, bytes) and is_guest(content, config.catalogue.versions[file.item][-1], guest):
         return replace(file, item=guest.name).holding(content)
     return file
+
+
+def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfig) -> Path:
+    """Return the file of a table, also in a folder that ``also_holds`` it; or the path of a new one."""
+    versions = config.catalogue.versions
+    for host in (own[-1] for own in versions.values() if own[-1].also_holds == item):
+        path = stored_file(village_folder / host.name, stem)
+        if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
+            return path
+    return stored_file(village_folder / item, stem)
 
 
 def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:

@@ -27,6 +27,7 @@ from generator._internal.records.document_file import read_document
 from generator._internal.records.find_files import VillageFiles, list_files, placed
 from generator._internal.records.link_file import link_findings
 from generator._internal.records.marks_file import mark_findings
+from generator._internal.records.overlapping_ledgers import without_overlaps
 from generator._internal.records.period_files import told_apart
 from generator._internal.records.publications_file import PERIOD_FORMS, read_register
 from generator._internal.records.shown_files import ShownFiles
@@ -73,10 +74,20 @@ class PackageReader:
             else:
                 resources.append(resource)
         resources = self._with_commitments(village, resources, listing.commitments, findings)
+        resources, overlaps = without_overlaps(resources, self._shown.online)
+        findings += overlaps
         resources = self._as_shown(resources, listing.files)
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
-        resources.sort(key=lambda r: (r.item.name, r.period, r.slug))
+        # Where a quarter's table may stand beside its months', the newest is the one that ends last.
+        resources.sort(
+            key=lambda r: (
+                r.item.name,
+                r.period.end if r.item.also_covers else r.period.start,
+                r.period,
+                r.slug,
+            )
+        )
         path = listing.publications.display_path if listing.publications else ""
         apart, parties = tuple(told_apart(with_books(resources))), tuple(map(_party_file, listing.parties))
         marks = b""

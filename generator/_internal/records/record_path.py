@@ -13,6 +13,7 @@ from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import WORDS
 from generator._internal.records.find_files import COUNTY
 from generator._internal.records.guest_tables import is_guest
+from generator._internal.records.standing_files import logged_file
 from generator._internal.records.stored_files import format_of, record_stem
 
 _NO_SCHEMA = TableSchema(())
@@ -118,6 +119,13 @@ def _with_guest(subject: RecordPath, config: CountyConfig) -> RecordPath:
     if item.is_private and not path.startswith(f"{config.display_path(config.settings.content)}/"):
         return subject
     return replace(subject, guest=config.catalogue.governing(item.also_holds, subject.period))
+
+
+def stored_subject(path: str, config: CountyConfig) -> RecordPath:
+    """Return what a file of the county's work tree is about; it is opened only if its shape decides."""
+    subject = parse_record_path(path, config)
+    file = logged_file(config.root, path) if subject.guest else None
+    return subject.holding(file.read_bytes()) if file else subject
 
 
 def shown_subject(path: str, config: CountyConfig) -> RecordPath:

@@ -16,6 +16,7 @@ from generator._internal.model.item import TableSchema
 from generator._internal.tables.answers import Answers, TableTime
 from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.columns.added_columns import widened
+from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
 from generator._internal.tables.columns.map_columns import Adviser, plan_columns
 from generator._internal.tables.heading.split_tables import SheetTable, is_export
 from generator._internal.tables.layouts.ditto_marks import without_ditto_marks
@@ -30,6 +31,8 @@ from generator._internal.tables.layouts.section_labels import with_label_values
 from generator._internal.tables.layouts.sheet_units import settle_unit
 from generator._internal.tables.layouts.short_days import complete_dates
 from generator._internal.tables.rows.sheet_reader import read_rows_of
+from generator._internal.tables.statements.statement_columns import is_free_statement, plan_statement
+from generator._internal.tables.statements.statement_rows import read_statement
 from generator._internal.tables.table_reading import TableReading
 
 # Each takes a TableReading, turns a layout into plain cells, and yields its findings.
@@ -51,7 +54,11 @@ def read_table(
     span = (time.period.start, time.period.end) if time.period else time.span
     written, labels = grid, chinese_labels(grid, table, vocabulary)
     grid, table = grid.with_cells(labels), with_chinese_heading(table, vocabulary)
-    plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
+    if is_statement := is_free_statement(grid, table, vocabulary):
+        plan, whole = ColumnPlan(), (0, grid.width - 1, table.heading.labels)
+        plan_statement(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole), adviser)
+    else:
+        plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
     constants = adviser.constants(plan)
     table = replace(table, rows=[row for row in table.rows if row not in plan.passed])
     unit = settle_unit(grid, neighbours, table, plan, reporter, answers.names)
@@ -59,6 +66,7 @@ def read_table(
         factor=unit.factor,
         year=time.year,
         first_day=time.period.start if time.period else None,
+        last_day=time.period.end if time.period else None,
         counts_from_1904=grid.counts_from_1904,
         keeps_plain=answers.is_record or is_export(grid, table, schema),
         spellings=_replacements(answers, schema),
@@ -70,6 +78,9 @@ def read_table(
     reading = TableReading(
         grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit
     )
+    if is_statement:
+        read_statement(reading, vocabulary, constants)
+        return reading
     for cell_step in CELL_STEPS:
         plan.findings += cell_step(reading)
     reading.rows = read_rows_of(

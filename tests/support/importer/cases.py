@@ -851,10 +851,10 @@ BAD_PLACES = (
         asked=lambda: asked_for(period="2026-04"),
     ),
     bad(
-        "a quarter asked of a monthly item",
+        "a day asked of a monthly item",
         lambda: xlsx([["青石村财务收支"], HEADING, *ENTRIES]),
         ":period-kind",
-        asked=lambda: asked_for(period="2026Q1"),
+        asked=lambda: asked_for(period="2026-03-05"),
     ),
     bad(
         "a sheet that there is not",

@@ -93,11 +93,8 @@ class Model:
         if month not in files:
             return None
         ledger, last = files[month], self._last_shown.get(month)
-        if ledger.opening is None:
-            agrees = any(other.village == month.village and other < month for other in files)
-        else:
-            closing = self._closings.get(month.before) if month.before in self.pages else None
-            agrees = closing is None or ledger.opening in closing
+        closing = self._closings.get(month.before) if month.before in self.pages else None
+        agrees = closing is None or ledger.opening in (None, *closing)
         opens_as_shown = last is not None and last.opening == ledger.opening
         if not ledger.has_typo and (agrees or opens_as_shown):
             return ledger

@@ -210,7 +210,7 @@ class PeriodBalance(Check):
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a finding where opening + income − expense is not the closing."""
         schema = rows.table.schema
-        for flow in self.flows(rows.table):
+        for flow in (one for one in self.flows(rows.table) if isinstance(one, Flow)):
             computed = flow.opening + flow.income - flow.expense + flow.moved
             if computed != flow.closing:
                 yield Finding.of(
@@ -224,7 +224,7 @@ class PeriodBalance(Check):
                     stated=money(flow.closing),
                 )
 
-    def flows(self, table: Table) -> list[Flow]:
+    def flows(self, table: Table) -> list[Flow | Turnover]:
         """Return the flows of a statement: from total rows where it has a kind column, else row by row."""
         keys, lines = table.keys(self.by), table.lines
         if not self.kind:
@@ -238,20 +238,21 @@ class PeriodBalance(Check):
         for series, kind, label, amount, line in zip(keys, *columns, lines, strict=True):
             if label == self.total:
                 sums.setdefault(series, {})[kind] = (amount, line)
-        none = (ZERO, 1)
-        return [
-            Flow(
-                series=series,
-                opening=found.get(self.opening, none)[0],
-                income=found.get(self.income, none)[0],
-                expense=found.get(self.expense, none)[0],
-                closing=found.get(self.closing, none)[0],
-                line=found.get(self.closing, none)[1],
-                opening_line=found.get(self.opening, none)[1],
-                is_declared=True,
-            )
-            for series, found in sums.items()
-        ]
+        return [self._flow(series, found, table) for series, found in sums.items()]
+
+    def _flow(
+        self, series: Series, totals: Mapping[str, tuple[Decimal, int]], table: Table
+    ) -> Flow | Turnover:
+        (opening, opening_line), (income, _line), (expense, _line), (closing, line) = (
+            totals.get(kind, (ZERO, 1)) for kind in (self.opening, self.income, self.expense, self.closing)
+        )
+        if self.opening in totals or not table.schema.rows.statement:
+            return Flow(series, opening, income, expense, closing, line, opening_line, is_declared=True)
+        if self.closing not in totals:
+            return Turnover(series, income, expense)
+        return Flow(
+            series, closing - income + expense, income, expense, closing, line, line, is_declared=False
+        )
 
 
 def _require_amounts(item: DisclosureItem, roles: Sequence[str]) -> None:

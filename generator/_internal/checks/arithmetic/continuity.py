@@ -27,7 +27,7 @@ from generator._internal.checks.options import Columns, NumberColumn, OptionErro
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import DisclosureItem
+from generator._internal.model.item import CADENCE_KINDS, DisclosureItem
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
@@ -241,7 +241,7 @@ def _missing_accounts(tables: Sequence[Resource], closings: _Closings, nil: Nil)
         if closing.is_missed or not closing.flow.closing or last.period == period:
             continue
         # A ledger that is kept by the quarter is not missed in a month.
-        if last.period.kind != period.kind or _is_nil(period, nil, slug):
+        if (last.period.kind != period.kind and not last.item.also_covers) or _is_nil(period, nil, slug):
             continue
         closings[slug, series] = replace(closing, is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.slug == slug), tables[0])
@@ -285,10 +285,14 @@ def reaches(earlier: Period, later: Period, nil: Nil, slug: str = "") -> bool:
 
 def first_gap(earlier: Period, later: Period, nil: Nil, slug: str) -> Period | None:
     """Return the first period between the two that is not declared 本期无."""
-    period = earlier.following
-    while period < later and _is_nil(period, nil, slug):
-        period = period.following
-    return period if period < later else None
+    while (later.start - earlier.end).days > 1:
+        day = earlier.following.start
+        periods = [Period.holding(day, kind) for kind in (earlier.kind, later.kind, *CADENCE_KINDS.values())]
+        declared = next((period for period in periods if _is_nil(period, nil, slug)), None)
+        if declared is None:
+            return next((one for one in periods if one.start == day and one.end < later.start), periods[0])
+        earlier = declared
+    return None
 
 
 def _is_nil(period: Period, nil: Nil, slug: str) -> bool:

@@ -17,7 +17,7 @@ from generator._internal.checks.check_context import rows_where
 from generator._internal.checks.cross_table import CrossTotal
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import OF_WHICH, ZERO, Table
+from generator._internal.model.table import OF_WHICH, ZERO, Table, known_sum
 
 Key = tuple[Any, ...]
 # The derived amount by column and row; None when it cannot be computed.
@@ -150,10 +150,16 @@ def _derive_statement(
         if labels[row] != check.total and not str(labels[row]).startswith(OF_WHICH):
             cell = found[amount, row] if stated[row] is None else stated[row]
             addends.setdefault(group, []).append(cell)
+    left: dict[Key, Decimal | None] = {}
     for row, group in enumerate(groups):
         if labels[row] == check.total:
-            cells = [cell for cell in addends.get(group, ()) if cell is not None]
-            found[amount, row] = sum(cells, ZERO) if len(cells) == len(addends.get(group, ())) else None
+            series, kind = group[:-1], group[-1]
+            # A closing without accounts of its own is what the totals above it leave.
+            cells = addends.get(group, [left.get(series, ZERO)] if kind == check.closing else [])
+            found[amount, row] = known_sum(cells)
+            total = found[amount, row] if stated[row] is None else stated[row]
+            change = known_sum([total], -1 if kind == check.expense else 1)
+            left[series] = known_sum((left.get(series, ZERO), change))
     return found
 
 

@@ -122,7 +122,12 @@ def _complete_all(
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
-        done = list(_complete_item(group, nil_of(name), others, held, shown))
+        strands = groupby(sorted(group, key=lambda one: one.strand), key=lambda one: one.strand)
+        done = [
+            one
+            for _strand, own in strands
+            for one in _complete_item([*own], nil_of(name), others, held, shown)
+        ]
         yield from ((resource, amounts) for resource, amounts, _is_reliable in done)
         # Without one of a period's tables the period's sum is unknown.
         unknown = {resource.period for resource, _amounts, is_reliable in done if not is_reliable}

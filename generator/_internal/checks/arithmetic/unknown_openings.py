@@ -1,4 +1,7 @@
-"""Tells why a ledger's opening is unknown: an error where a book begins, one reminder after a gap."""
+"""Tells why a ledger's opening is unknown: an error beside known balances, one reminder after a gap.
+
+A village that has never stated a balance is shown without one.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,9 @@ class UnknownOpenings:
 
     def lose(self, period: Period) -> None:
         """Note that the ledger of ``period`` is missing or unreadable."""
-        self._gap, self._is_lost = period, True
+        # Where no balance was known before, the missing ledger is not the cause.
+        if self._gap or not self._is_lost:
+            self._gap, self._is_lost = period, True
 
     def explained(self, ledger: Resource, openings: Mapping[Key, Decimal]) -> Resource:
         """Return the next ``ledger``, which is completed from ``openings``, with what it lacks and why."""
@@ -57,7 +62,10 @@ class UnknownOpenings:
         keys, cells = table.keys(series_columns(ledger.item)), table.texts.get(balance, ())
         rows = sorted({keys[row]: row for row in reversed(range(len(cells))) if not cells[row]}.values())
         new = [table.lines[row] for row in rows if keys[row] not in self._accounts]
-        if self._is_lost or (self._accounts and not new):
+        has_no_balance = ledger.item.is_ledger and not self._accounts and bool(cells) and not any(cells)
+        if self._is_lost or has_no_balance or (self._accounts and not new):
+            if self._gap is None and (day := table.schema.name_of("date")):
+                rows = [row for row in rows if table.texts[day][row] <= ledger.period.start.isoformat()]
             # What the site has shown as an entry does not become doubtful because another file went.
             doubts = list(possible_openings(ledger, rows))
             if doubts and not ledger.was_shown and ledger not in self._shown:

@@ -147,6 +147,9 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
     So do the totals of lists.
     """
     covered = {(resource.item.name, resource.period) for resource in package.resources}
+    for name, versions in config.catalogue.versions.items():
+        if versions[-1].also_covers:
+            covered |= {(name, period) for period in _covered_by_others(package, versions[-1])}
     for resource in package.resources:
         item, year = resource.item, resource.period
         if item.period_kind and item.period_kind != year.kind == "year" and item.yearly:
@@ -159,6 +162,15 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
             parts = {(host.name, part) for period in totals for part in period.parts(host.period_kind)}
             covered |= parts - {(host.name, _nil_period(line)) for line in nil_lines(package, host.name)}
     return covered
+
+
+def _covered_by_others(package: Package, item: DisclosureItem) -> set[Period]:
+    """Return the periods of an item's cadence all of whose months are disclosed in another length."""
+    others = [one.period for one in package.of_item(item.name)]
+    others += map(_nil_period, nil_lines(package, item.name))
+    months = {month for one in others if one.kind in item.also_covers for month in one.parts("month")}
+    owed = {Period.holding(month.start, item.period_kind or "month") for month in months}
+    return {period for period in owed if months.issuperset(period.parts("month"))}
 
 
 def _nil_period(line: Publication) -> Period:
@@ -271,6 +283,9 @@ def due_of(
     item: DisclosureItem, period: Period, kind: str, config: CountyConfig
 ) -> tuple[DueDate | None, str]:
     """Return when ``period`` is due from a village of ``kind``, and the article that says so ("": none)."""
+    if period.kind in item.also_covers and item.period_kind:
+        # A month's table of what is owed by the quarter is not late before the quarter's is.
+        period = Period.holding(period.end, item.period_kind)
     due = config.profile.due_date(item.name, item.cadence, period, kind)
     if due is None or not due.is_binding:
         return due, ""
@@ -430,6 +445,13 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
     files = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
     for line in package.publications:
         path = files.get((line.item, line.stem))
+        if path is None and line.kind == RegisterKind.NOTHING_TO_REPORT:
+            period, slug = read_stem(line.stem)
+            own = (one for one in package.of_item(line.item) if one.item.also_covers and one.slug == slug)
+            path = next(
+                (one.path for one in own if period.start <= one.period.start <= one.period.end <= period.end),
+                None,
+            )
         place = Place(package.publications_path, line.line, "期间")
         if path is not None and is_standing_nil(line, package.publications):
             yield Finding.of("register-contradiction", place, file=path)

@@ -33,6 +33,7 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         kept_totals=tuple(_words(checks, "total", "total")),
         has_sums=not checks.keys().isdisjoint(("total", "of_which", "period_balance")),
         period_kind=item.period_kind,
+        statement=_statement(item),
         keywords=tuple(
             (word, side)
             for side, kinds in item.suggested.items()
@@ -41,6 +42,15 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         ),
     )
     return replace(item, schema=replace(item.schema, rows=rules))
+
+
+def _statement(item: DisclosureItem) -> tuple[str, ...]:
+    """Return a statement's four kinds, if its schema says by which other words a sheet may call them."""
+    schema, checks = item.schema, item.written_checks
+    kinds = ("opening", "income", "expense", "closing")
+    words = tuple(word for kind in kinds for word in _words(checks, "period_balance", kind))
+    is_whole = "total" in checks and all(map(schema.name_of, ("entity", "kind", "lead", "amount")))
+    return words if is_whole and schema.field_named(schema.name_of("kind") or "").spellings else ()
 
 
 def as_register(register: DisclosureItem, items: Iterable[DisclosureItem]) -> DisclosureItem:

@@ -32,6 +32,7 @@ from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import (
+    CADENCE_KINDS,
     CADENCES,
     FALSE_TEXTS,
     FORMATS,
@@ -210,6 +211,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
         other_formats=disclosure.choices("other_formats", FORMATS),
         also_holds=disclosure.text("also_holds", ""),
+        also_covers=disclosure.choices("also_covers", tuple(CADENCE_KINDS.values())),
         called=disclosure.texts("called"),
         suggested=_suggested(disclosure.section("suggested"), schema),
         proposed=_keywords(disclosure.section("proposed"), schema),

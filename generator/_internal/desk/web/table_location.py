@@ -20,7 +20,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
 from generator._internal.records.document_yaml import fields_of
-from generator._internal.records.record_path import numbered_subject, parse_record_path
+from generator._internal.records.record_path import numbered_subject, parse_record_path, stored_subject
 from generator._internal.records.standing_files import stored_file, stored_records
 from generator._internal.records.stored_files import format_of
 
@@ -80,7 +80,8 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
         config.display_path(base / village.folder / parsed.name) for base in content_roots
     ]:
         return None
-    return TablePath(display_path, village, parsed.item, parsed.period, parsed.slug)
+    item = stored_subject(display_path, config).item or parsed.item
+    return TablePath(display_path, village, item, parsed.period, parsed.slug)
 
 
 def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:

@@ -86,6 +86,7 @@ class ParseOptions:
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
     suggested: Mapping[str, str] = field(default_factory=dict)
     has_semicolons: bool = False
+    last_day: date | None = None
 
 
 Answer = str | CellProblem

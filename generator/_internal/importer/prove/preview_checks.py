@@ -32,6 +32,7 @@ from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.csv_file import read_csv
 from generator._internal.records.document_file import read_document
+from generator._internal.records.overlapping_ledgers import overlap_finding
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.stored_files import record_key
 from generator._internal.records.table_reader import TableReader
@@ -116,6 +117,9 @@ def check_drafts(
     found = []
     for draft, target in drafts:
         findings = sorted(map(_strict, checked[target.display_path].findings), key=lambda f: f.place.sort_key)
+        overlap = overlap_finding(checked[target.display_path], resources)
+        if overlap and target.display_path not in old:
+            findings = [overlap]
         lines = {line: index for index, line in enumerate(_lines(draft))}
         found.append([_locate(finding, draft, lines) for finding in findings])
     # What the sheet states is kept, unless the existing tables of its item do without.

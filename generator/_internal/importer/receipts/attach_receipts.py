@@ -49,7 +49,7 @@ from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.privacy_gate import finding_of
 from generator._internal.privacy.scan.stored_names import always_new
 from generator._internal.records.edit_csv import EditableCsv, read_rows, set_receipts
-from generator._internal.records.find_files import County, walk_county
+from generator._internal.records.find_files import County, stored_table, walk_county
 from generator._internal.records.invoice_file import Invoices
 from generator._internal.records.receipt_store import (
     ReceiptStore,
@@ -59,7 +59,6 @@ from generator._internal.records.receipt_store import (
     stored_of,
 )
 from generator._internal.records.source_file import read_bytes
-from generator._internal.records.standing_files import stored_file
 
 __all__ = [
     "FILE_LIMIT",
@@ -173,7 +172,7 @@ def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
     """Return the file that names the receipts of ``location``."""
     folder = config.settings.content / location.village.folder
     return (
-        stored_file(folder / location.item.name, location.stem)
+        stored_table(folder, location.item.name, location.stem, config)
         if location.key
         else folder / "publications.csv"
     )

@@ -44,6 +44,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
 from generator._internal.importer.recognise.identity.table_period import (
     first_period,
     require_kind,
+    with_stored_span,
     with_whole_year,
 )
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
@@ -117,6 +118,7 @@ def draft_table(
         raise UnidentifiedTableError("sheet-other-list", word=word)
     village, village_error = _village_of_table(sheet, table, tables[0], grid)
     time = with_whole_year(time, item, slug, village, sheet)
+    time = with_stored_span(time, item, village, sheet)
     require_kind(item, time, titles)
     context, nearby_texts = sheet.context, (*titles, *labels)
     last_closings = closings_before(result.drafts, context.closings)

@@ -191,6 +191,11 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     accounts = by_account(draft.records, schema)
     if any(not name for series in accounts for name in series):
         return draft  # the clerk is asked for the account, which may give the opening balance
+    states_balance = draft.opening is not None or any(r.cells[balance.name] for r in draft.records)
+    if item.is_ledger and not (
+        states_balance or draft.claims or last or latest(draft.village, item, draft.period)
+    ):
+        return draft
     for series, records in accounts.items():
         opening = draft.opening if draft.opening is not None and len(accounts) == 1 else last.get(series)
         opening = _stated_opening(draft, records[0]) if len(accounts) > 1 and opening is None else opening

@@ -39,6 +39,7 @@ from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.skipped_sheets import reason_to_pass, row_of_nothing
 from generator._internal.messages import _
 from generator._internal.model.village import Village
+from generator._internal.records.guest_tables import has_guest_shape
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import FindingFactory, SkippedCells, SkippedKind
 from generator._internal.tables.heading.header_rows import find_headings
@@ -93,6 +94,10 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     if other := list_of_other_item(item, [*top_texts, grid.name, sheet.stem], grid, county_index):
         name, slug = other[0], sheet.asked.slug or other[1]
     latest = county_index.items[name][-1]
+    if latest.is_ledger and (guests := county_index.items.get(latest.also_holds)):
+        rows = [texts for row in range(len(grid.rows))[: 2 * TITLE_ROWS] if (texts := row_texts(grid, row))]
+        if has_guest_shape(rows, latest, guests[-1]):
+            name, latest = latest.also_holds, guests[-1]
     if latest.is_document:
         result.findings.append(sheet.reporter.finding("sheet-item-document", item=latest.title))
         return

@@ -28,7 +28,7 @@ from generator._internal.messages import _
 from generator._internal.model.resource import Package, RegisterKind, Resource
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import read_csv
-from generator._internal.records.standing_files import stored_file
+from generator._internal.records.find_files import stored_table
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.heading.footers import Footer
@@ -177,7 +177,7 @@ def _follow_up_table(
         parse_table_rows(text or b"", item.schema, resource.path) or []
         for text in (resource.committed, carried.content)
     )
-    path = stored_file(config.settings.content / resource.village.folder / item.name, draft.stem)
+    path = stored_table(config.settings.content / resource.village.folder, item.name, draft.stem, config)
     target = TargetFile(
         path, resource.path, carried.content, ImportState.DIFFERENT, difference(item.schema, old, new, item)
     )

@@ -18,7 +18,7 @@ from generator._internal.importer.write.table_csv import (
 )
 from generator._internal.model.frozen import frozen
 from generator._internal.records.csv_file import canonical_csv
-from generator._internal.records.standing_files import stored_file
+from generator._internal.records.find_files import stored_table
 
 
 class ImportState(StrEnum):
@@ -48,7 +48,11 @@ def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
     """Return the file of ``draft``; None for a list of persons in a county without a private folder."""
     settings = config.settings
     base = settings.private_content if draft.item.is_private else settings.content
-    return None if base is None else stored_file(base / draft.village.folder / draft.item.name, draft.stem)
+    return (
+        None
+        if base is None
+        else stored_table(base / draft.village.folder, draft.item.name, draft.stem, config)
+    )
 
 
 def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:

@@ -18,7 +18,7 @@ from generator._internal.records.unnamed_books import with_books
 
 def stored_rows(content: bytes, file: str, village: Village, config: CountyConfig) -> list[Row] | None:
     """Return the rows of a version of the record ``file``, with what its empty cells stand for."""
-    record = parse_record_path(file, config)
+    record = parse_record_path(file, config).holding(content)
     item, fields = record.item, record.schema.fields
     rows = parse_table_rows(content, record.schema, file)
     if not rows or not item or all(row[at] for at, f in enumerate(fields) if f.default for row in rows):
@@ -38,7 +38,10 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
 
 def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) -> bytes:
     """Return a version of the record ``file`` in a form that leaves the importer nothing to infer."""
-    schema, rows = parse_record_path(file, config).schema, stored_rows(content, file, village, config)
+    schema, rows = (
+        parse_record_path(file, config).holding(content).schema,
+        stored_rows(content, file, village, config),
+    )
     return csv_content(schema, rows, header_of(canonical_csv(content, schema, file))) if rows else content
 
 

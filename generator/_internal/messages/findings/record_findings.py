@@ -164,6 +164,11 @@ RECORDS: dict[str, Wording] = {
         N_("要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2"),
         example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv",
     ),
+    "period-overlap": Wording(
+        N_("已有{other}的账，和{period}的日子重叠，这一份没有收"),
+        N_("同一天的收支只能记在一份账里：请并成一份，或只留下不重叠的各期"),
+        example="finance/2026Q1.csv | other=2026年1月 | period=2026年第一季度",
+    ),
     # The shape of a table
     "csv-syntax": Wording(
         N_("从这一行起英文引号不成对，读不下去"),
@@ -239,6 +244,13 @@ RECORDS: dict[str, Wording] = {
         N_("请补全或删去这一行；是分段或别的样式的表，请把文件移出仓库，用 cunwu import 导入"),
         at_desk=N_("请把原来的表在这里重新交一次"),
         example="finance/2026-02.csv 第 4 行",
+    ),
+    "statement-row": Wording(
+        N_("看不出这一行是收入、支出，还是合计或结余"),
+        N_(
+            "请把各项写在「收入」「支出」的小标题下面，并写上「收入合计」「支出合计」；结余写成「期初余额」「期末余额」"
+        ),
+        example="finance_summary/2025Q4.csv 第 2 行「金额」",
     ),
     "line-unread": Wording(
         N_("表格外面的这一行写有金额，没有核对，也不会公开"),

@@ -25,8 +25,7 @@ from generator._internal.model.shown_records import WAITS, ShownState, ShownVill
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
-from generator._internal.records.record_path import parse_record_path
-from generator._internal.records.standing_files import logged_file
+from generator._internal.records.record_path import stored_subject
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS, WORDS)
@@ -210,10 +209,8 @@ class SiteChange:
 
     def _address(self, path: str) -> str:
         """Return where a record's page is, also if the file lies in another item's folder."""
-        subject = parse_record_path(path, self.config)
-        if subject.guest is None or (file := logged_file(self.config.root, path)) is None:
-            return _page_of(path)
-        return f"{subject.holding(file.read_bytes()).name}/{subject.stem}"
+        subject = stored_subject(path, self.config)
+        return f"{subject.name}/{subject.stem}" if subject.item else _page_of(path)
 
     def _served_folder(self, slug: str, today: str) -> str:
         """Return the folder whose records the pages at ``slug`` show; the village may have moved since."""

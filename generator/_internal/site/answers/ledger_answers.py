@@ -74,7 +74,8 @@ def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> An
     books, month = wording.books, wording.flows("month", period.title)
     month = month.noting([no_balance_text(*resources)])
     before = [one for one in previous(village_data, resources[-1]) if one.path in village_data.summaries]
-    if month.end == period.end and can_compare(village_data, resources, before):
+    is_alike = all(one.period.kind == period.kind for one in before)
+    if month.end == period.end and is_alike and can_compare(village_data, resources, before):
         spent = [one.total("expense") for one in (books, Ledgers(village_data, before))]
         # A total below zero is refunds; a difference from it is not what was spent more or less.
         if min(spent) >= 0 and (compared := change(*(number(one, YUAN) for one in spent))):

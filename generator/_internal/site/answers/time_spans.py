@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date
 
 from generator._internal.messages import _, ngettext
 from generator._internal.model.period import Period, month_name
@@ -14,7 +14,7 @@ from generator._internal.site.rules.articles import stated_start
 from generator._internal.site.village_data import VillageData
 
 _MONTHS = 12
-# The bill of a year without a ledger is made from this item's quarterly statements.
+# The bill of a year without a ledger is made from this item's statements.
 STATEMENTS = "finance_summary"
 DEBTS = "debts"
 
@@ -29,6 +29,17 @@ def bill_url(village_data: VillageData, ledger: str, year: int) -> str:
 def months_of(periods: Iterable[Period]) -> set[int]:
     """Return the numbers of the months that periods of one year cover."""
     return {month for period in periods for month in range(period.start.month, period.end.month + 1)}
+
+
+def counted_once(resources: Sequence[Resource]) -> list[Resource]:
+    """Return one item's tables without those whose days another has: a sound one, then the longer, stays."""
+    if not any(one.strand for one in resources):
+        return list(resources)
+    kept: list[Period] = []
+    for one in sorted(resources, key=lambda one: (one.is_held_back, -len(one.period.months))):
+        if not any(map(one.period.overlaps, kept)):
+            kept.append(one.period)
+    return [one for one in resources if one.period in kept]
 
 
 def months_text(months: Iterable[int]) -> str:
@@ -114,12 +125,13 @@ def files_of(village_data: VillageData, resource: Resource) -> list[Resource]:
 
 def previous(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the files of the record before ``resource``; of periods only the directly preceding one."""
-    earlier = [other for other in series_of(village_data, resource) if other.period < resource.period]
+    series = series_of(village_data, resource)
+    earlier = [one for one in series if one.period < resource.period and one.strand == resource.strand]
     if not earlier:
         return []
     if resource.item.period_kind is None:
         return [] if resource.position or earlier[-1].position else earlier[-1:]
-    is_next = earlier[-1].period.end + timedelta(days=1) == resource.period.start
+    is_next = earlier[-1].period.leads_to(resource.period)
     return files_of(village_data, earlier[-1]) if is_next else []
 
 

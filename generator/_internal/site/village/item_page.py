@@ -17,7 +17,7 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of, description_of
-from generator._internal.site.answers.time_spans import begun
+from generator._internal.site.answers.time_spans import begun, counted_once
 from generator._internal.site.answers.village_answers import item_lead
 from generator._internal.site.elections.election_view import TeamCard, current_card
 from generator._internal.site.entitlement.calculator import CalculatorView, item_calculator
@@ -193,7 +193,8 @@ def _charts(village_data: VillageData, obligations: list[Obligation]) -> Iterato
         for obligation in obligations
         if obligation.resource and obligation.resource.path in village_data.summaries
     ]
-    newest_first = by_period(newest_first)
+    once = {one.path for one in counted_once([summary.resource for summary in newest_first])}
+    newest_first = by_period(one for one in newest_first if one.resource.path in once)
     summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
     if len(summaries) < 2:
         return

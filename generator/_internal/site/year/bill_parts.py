@@ -119,7 +119,7 @@ def equation_of(village_data: VillageData, summaries: Sequence[LedgerSummary]) -
     if not summaries[-1].accounts or left is None:
         return ()
     closing = _("{day}账上有").format(day=day(last)) if last else _("期末")
-    has_gap = any(a.resource.period.following != b.resource.period for a, b in pairwise(summaries))
+    has_gap = not all(a.resource.period.leads_to(b.resource.period) for a, b in pairwise(summaries))
     joined = known_sum((*(t.opening for t in totals[1:]), known_sum((t.closing for t in totals[:-1]), -1)))
     if has_gap or first is None or joined is None or first + joined + sum(t.change for t in totals) != left:
         return ((closing, yuan(left)),)

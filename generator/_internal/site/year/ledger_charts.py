@@ -11,7 +11,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from generator._internal.checks.arithmetic.continuity import left_behind
+from generator._internal.checks.arithmetic.continuity import first_gap, left_behind
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period, month_name
@@ -89,6 +89,7 @@ class FlowChart(NamedTuple):
     width: int
     axis: int
     height: int
+    is_monthly: bool = True
 
 
 def is_in_money(summary: LedgerSummary) -> bool:
@@ -118,14 +119,17 @@ def periods_of(summaries: Sequence[LedgerSummary]) -> list[tuple[Period, LedgerS
     periods: list[tuple[Period, LedgerSummary | None]] = []
     for summary in by_period(summaries):
         period = summary.resource.period
-        if periods and periods[-1][0].kind == period.kind != "day":
-            while (following := periods[-1][0].following) < period:
-                periods.append((following, None))
+        while periods and period.kind != "day" and (gap := first_gap(periods[-1][0], period, (), "")):
+            periods.append((gap, None))
         periods.append((period, summary))
     recent = periods[-MOST_PERIODS:]
     while recent and recent[0][1] is None:
         del recent[0]
     return recent
+
+
+def _kinds(periods: Sequence[tuple[Period, LedgerSummary | None]]) -> set[str]:
+    return {period.kind for period, _summary in periods}
 
 
 def balance_line(
@@ -157,7 +161,7 @@ def balance_line(
     since = day(known[0].resource.period.start - timedelta(days=1))
     until = day(covered_until(known[-1].resource)) or known[-1].resource.period.title
     return BalanceLine(
-        title=_("每月底账上的钱") if periods[-1][0].kind == "month" else _("每期末账上的钱"),
+        title=_("每月底账上的钱") if _kinds(periods) == {"month"} else _("每期末账上的钱"),
         finding=_comparison(known, since),
         line="".join(f"M{path}" for path in paths),
         area="".join(f"M{path}V{zero}H{run[0][0]}z" for path, run in zip(paths, runs, strict=True)),
@@ -185,7 +189,7 @@ def _comparison(ledgers: Sequence[LedgerSummary], since: str) -> str:
 
 def _joined(before: LedgerSummary, after: LedgerSummary, entities: set[str]) -> Decimal:
     """Return what books of ``entities`` that came or went between two ledgers add to the balance."""
-    if before.resource.period.following != after.resource.period:
+    if not before.resource.period.leads_to(after.resource.period):
         # Across a gap money has moved too: only whole entities are known to have come or gone.
         entities = entities - (
             {one.entity for one in before.accounts} & {one.entity for one in after.accounts}
@@ -241,9 +245,9 @@ def flow_chart(
 
     def column(index: int, period: Period) -> FlowColumn:
         left = _whole(step * index + (step - width) / 2)
-        label = {"month": str(period.start.month), "quarter": str((period.start.month + 2) // 3)}.get(
-            period.kind, period.text
-        )
+        first, last = period.start.month, period.end.month
+        quarter = f"{first}-{last}" if "month" in _kinds(periods) else str(last // 3)
+        label = {"month": str(first), "quarter": quarter}.get(period.kind, period.text)
         if index not in known:
             return FlowColumn(label, period.title, left)
         own = totals[index]
@@ -273,6 +277,7 @@ def flow_chart(
         width=width,
         axis=axis,
         height=_COLUMNS_HEIGHT + 2 * _LABEL_HEIGHT,
+        is_monthly=_kinds(periods) == {"month"},
     )
 
 
@@ -292,7 +297,12 @@ def _findings(
         ("expense", most_out, _("{period}花得最多：{amount}")),
     ):
         peaks = [names[index] for index, own in totals.items() if getattr(own, figure) == most]
-        if most and not parts and len(peaks) < min(len(totals), _MOST_PEAKS + 1):
+        if (
+            most
+            and not parts
+            and len(_kinds(periods)) == 1
+            and len(peaks) < min(len(totals), _MOST_PEAKS + 1)
+        ):
             yield wording.format(period=_("、").join(peaks), amount=rounded_amount(most))
     if negative := [names[index] for index, own in totals.items() if min(own.income, own.expense) < 0]:
         yield _("{period}有合计是负数，图上不画，见下面的表").format(period=_("、").join(negative))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from generator._internal.site.answers.time_spans import counted_once
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import EntityPart, entity_parts
 from generator._internal.site.year.ledger_charts import (
@@ -28,7 +29,7 @@ class LedgerHistory(NamedTuple):
 
 def ledger_history(village_data: VillageData, item: str) -> LedgerHistory | None:
     """Return the history of an item that counts money in one series of periods; None if it has no chart."""
-    resources = village_data.items.get(item, ())
+    resources = counted_once(village_data.items.get(item, ()))
     known = [village_data.summaries[r.path] for r in resources if r.path in village_data.summaries]
     if not all(map(is_in_money, known)) or any(r.slug and r.item.schemes for r in resources):
         return None

@@ -10,7 +10,7 @@ from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.time_spans import STATEMENTS, bill_url, year_span
+from generator._internal.site.answers.time_spans import STATEMENTS, bill_url, counted_once, year_span
 from generator._internal.site.answers.year_answers import year_remarks
 from generator._internal.site.ledger_summary import LedgerSummary, as_ledger, unit_of
 from generator._internal.site.village.home_page import main_ledger_item
@@ -57,7 +57,7 @@ def _ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
     ledger = _ledger_item(village_data)
     for name in (STATEMENTS, ledger) if _has_address(village_data) else ():
         own: dict[int, list[Resource]] = {}
-        for resource in village_data.items.get(name, ()):
+        for resource in counted_once(village_data.items.get(name, ())):
             is_counted = resource.is_held_back or resource.path in village_data.summaries
             if is_counted and not resource.item.is_private and money_factor(unit_of(resource)):
                 own.setdefault(resource.period.end.year, []).append(resource)

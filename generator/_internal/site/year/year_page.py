@@ -183,7 +183,7 @@ def year_view(
         projects=year_projects(village_data, year, listing),
         debts=debts,
         debts_remark=debts_remark,
-        is_monthly=year.summaries[-1].resource.period.kind == "month",
+        is_monthly=all(one.resource.period.kind == "month" for one in year.summaries),
     )
 
 

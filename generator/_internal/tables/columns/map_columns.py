@@ -115,7 +115,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     villages = adviser.finish(draft, villages)
     ask_about_unpaid(draft)
     _read_units(draft, converted)
-    _report_unheaded(draft)
+    report_unheaded(draft)
     fields = {column.index: column.field.name for column in draft.columns}
     draft.plan.headings |= {
         draft.twins.get(label.column, label).text: fields.get(label.column, "")
@@ -241,7 +241,7 @@ def _month_and_day(labels: Sequence[HeadingLabel], vocabulary: Vocabulary) -> Sp
     return None
 
 
-def _report_unheaded(draft: BlockDraft) -> None:
+def report_unheaded(draft: BlockDraft) -> None:
     """Report columns that have cells but no heading."""
     grid, headed = draft.grid, {label.column for label in draft.labels}
     for column in range(draft.first, draft.last + 1):

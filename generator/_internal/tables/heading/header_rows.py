@@ -147,6 +147,8 @@ def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
     if best is None:
         return []
     found = [_with_numbering_row(grid, best)]
+    if vocabulary.schema.rows.statement and vocabulary.schema.name_of("kind") not in best.texts:
+        return found  # the heading of the other side is a caption
     row = best.row + found[0].depth
     while row < len(grid.rows):
         repeated = _repeated_heading(grid, row, best, best_score, vocabulary)

@@ -148,7 +148,8 @@ def _parse_rows(
     first = context.options.first_day
     if context.schema.rows.period_kind and (first or days):
         period = Period.holding(first or Period.parse(days[-1]).start, context.schema.rows.period_kind)
-        facts = replace(facts, first_day=period.start.isoformat(), last_day=period.end.isoformat())
+        last = context.options.last_day or period.end
+        facts = replace(facts, first_day=period.start.isoformat(), last_day=last.isoformat())
     return rows, loose_figures, facts
 
 

@@ -89,7 +89,7 @@ def _neighbours(books: Books, item: str) -> Iterator[tuple[Sequence[Row], Sequen
     unusable = {one.period for one in books.unusable(item)}
     runs = groupby(books.rows(item), key=lambda row: row.resource.period)
     periods = [(period, list(rows)) for period, rows in runs if period not in unusable]
-    return ((before, after) for (one, before), (other, after) in pairwise(periods) if one.following == other)
+    return ((before, after) for (one, before), (other, after) in pairwise(periods) if one.leads_to(other))
 
 
 def _findings(books: Books, code: str) -> Iterator[tuple[Resource, Finding]]:

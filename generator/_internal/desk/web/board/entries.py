@@ -25,7 +25,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.village import Village
-from generator._internal.records.record_path import numbered_subject, parse_record_path
+from generator._internal.records.record_path import numbered_subject, stored_subject
 from generator._internal.records.stored_files import record_key
 from generator._internal.site.parts.number_text import month_day
 
@@ -92,7 +92,7 @@ def work_by_village(
     work: dict[str, VillageWork] = {}
 
     def locate(path: str) -> tuple[VillageWork, RecordKey | None]:
-        parsed = parse_record_path(path, snapshot.config)
+        parsed = stored_subject(path, snapshot.config)
         folder = parsed.village if parsed.village in folders else ""
         key = (parsed.name, parsed.stem) if folder and parsed.item else None
         return work.setdefault(folder, VillageWork()), key

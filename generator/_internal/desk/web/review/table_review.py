@@ -159,7 +159,9 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
         is_update = line is None and (
             (before == after and path in parties)
             or any(kind == TYPED for kind, _text in notes.get(path, ()))
-            or only_adds_receipts(compare_versions(before, after, parse_record_path(path, config)))
+            or only_adds_receipts(
+                compare_versions(before, after, parse_record_path(path, config).holding(after))
+            )
         )
         reviews.append(
             replace(_with_notes(review, notes.get(path, ())), posting=_posting(line), is_update=is_update)

@@ -43,8 +43,8 @@ from generator._internal.importer.receipts.receipt_changes import ReceiptChange,
 from generator._internal.importer.write.stored_rows import as_sheet
 from generator._internal.messages import _
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256, Receipt
+from generator._internal.records.find_files import stored_table
 from generator._internal.records.receipt_store import ReceiptStore, look_up, store_of
-from generator._internal.records.standing_files import stored_file
 
 receipts = Blueprint("receipts", __name__)
 # The most files that one form attaches to a row.
@@ -307,7 +307,9 @@ def begin() -> AnyResponse:
     if location is None:
         raise BadFormError(_("没有这张表。请回到上一页，从单子里选。"))
     config = context.snapshot().config
-    path = stored_file(config.settings.content / location.village.folder / location.item.name, location.stem)
+    path = stored_table(
+        config.settings.content / location.village.folder, location.item.name, location.stem, config
+    )
     content = as_sheet(path.read_bytes(), location.display_path, location.village, config)
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
     upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)

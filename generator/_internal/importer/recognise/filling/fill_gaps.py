@@ -252,6 +252,9 @@ class _Gaps:
                 self.fill(self.reading.records, name, word, _("标题"))
         elif len(before) == 1 and (word := before.pop()) and not side_of_debt(word):
             self.fill(self.reading.records, name, word, _("上期的表"))
+        elif not before:
+            for record in self.reading.records:
+                record.cells[name] = column.default
 
     def fill(self, records: Sequence[Record], name: str, word: str, source: str) -> None:
         for record in records:

@@ -244,6 +244,10 @@ def time_of(
     ``titles`` come from above the table, ``around`` from the names of sheet and file.
     """
     kind = item.period_kind
+    if item.also_covers and not item.is_ledger and not times_of([*titles, *around], kind).fitting:
+        # Sums have no days by which to split them.
+        spoken = (given.period, *times_of([*titles, *around], None).fitting)
+        kind = next((one.kind for one in spoken if one and item.takes(one.kind)), kind)
     if given.is_proposed and given.period is not None and kind not in (None, given.period.kind):
         # The path tells the year; the rest is for the titles and the dates of the rows to tell.
         year = DateMentions(years=(given.period.start.year,))

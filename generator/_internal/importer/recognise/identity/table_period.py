@@ -52,6 +52,16 @@ def with_one_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
     return replace(draft, period=Period.holding(day, "month"))
 
 
+def with_stored_span(
+    time: TableTime, item: DisclosureItem, village: Village | None, sheet: SheetContext
+) -> TableTime:
+    """Return the time of a sheet of several months: one period, where the village has that as one record."""
+    whole = time.other
+    if village and whole and whole.kind in item.also_covers and sheet.context.stored(village, item, whole):
+        return TableTime(whole, None, whole.start.year)
+    return time
+
+
 def require_kind(item: DisclosureItem, time: TableTime, titles: Sequence[str] = ()) -> None:
     """Raise UnidentifiedTableError when a table has no time, or one of another kind than its item."""
     kind, example = item.period_kind, _EXAMPLES[item.period_kind]

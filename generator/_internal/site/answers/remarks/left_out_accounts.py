@@ -66,7 +66,7 @@ def _dropped(village_data: VillageData, item_name: str) -> dict[Period, list[_En
             for index, flow in enumerate(carried_flows(one))
         }
         # What was open before a period without figures may have been settled in it.
-        unknown = before if before is not None and before.following != period else None
+        unknown = before if before is not None and not before.leads_to(period) else None
         gone = {key: one for key, one in entries.items() if key not in now and one[0].period != unknown}
         for key, (_file, _index, flow) in now.items():
             same = [old for old, one in gone.items() if one[2] == flow.opening and key not in entries]

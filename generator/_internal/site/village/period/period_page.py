@@ -414,6 +414,8 @@ def _equations(
     closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
     for entity_totals in summary.accounts:
         ends = entity_totals.opening, entity_totals.closing
+        if ends == (None, None) and resource.item.schema.rows.statement:
+            continue
         opened, left = (_("算不出") if end is None else amount(end) for end in ends)
         rows = [
             (_("上期结余（{day}）").format(day=before), opened),

@@ -1,0 +1,35 @@
+"""Keeps a day in one ledger: a quarter's file beside its months would count each entry twice."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+
+from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Resource
+
+
+def overlap_finding(ledger: Resource, others: Iterable[Resource]) -> Finding | None:
+    """Return the error of a ledger that shares days with another period among ``others``."""
+    for other in others if ledger.item.also_covers and ledger.item.is_ledger else ():
+        is_other = other.item.name == ledger.item.name and other.period != ledger.period
+        if is_other and other.period.overlaps(ledger.period):
+            periods = {"period": ledger.period.title, "other": other.period.title}
+            return Finding.of("period-overlap", Place(ledger.path), **periods)
+    return None
+
+
+def without_overlaps(
+    resources: Sequence[Resource], online: Callable[[str], object]
+) -> tuple[list[Resource], list[Finding]]:
+    """Return the records to read, and an error for each other; what is online stays, or else the shorter."""
+    longer = [one for one in resources if one.period.kind in one.item.also_covers]
+    if not any(overlap_finding(one, resources) for one in longer):
+        return list(resources), []
+    kept: list[Resource] = []
+    findings = []
+    for one in sorted(resources, key=lambda one: (not online(one.path), len(one.period.months))):
+        if finding := overlap_finding(one, kept):
+            findings.append(finding)
+        else:
+            kept.append(one)
+    return kept, findings

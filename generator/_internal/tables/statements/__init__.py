@@ -1,0 +1,1 @@
+"""Reads a statement of sums by category, in the layouts that clerks use."""

@@ -1,0 +1,158 @@
+"""Finds the figures of a statement, each with the kind that its column, caption or words give it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from decimal import Decimal
+
+from generator._internal.formats.cells.amounts import is_nothing
+from generator._internal.formats.cells.cell_parser import read_cell
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.normalise_label import listed_word, normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role
+from generator._internal.model.table import OF_WHICH
+from generator._internal.tables.columns.column_contents import figure_in, is_foot_row
+from generator._internal.tables.heading.header_rows import MappedColumn
+from generator._internal.tables.heading.split_tables import row_texts
+from generator._internal.tables.rows.row_records import problem_finding
+from generator._internal.tables.rows.stated_figures import stated_figures
+from generator._internal.tables.spellings import spell
+from generator._internal.tables.statements.statement_columns import WORDS
+from generator._internal.tables.statements.statement_lines import (
+    ACCOUNT,
+    CLOSING,
+    OPENING,
+    OUTLINE,
+    SIDES,
+    Line,
+    kind_named,
+    rank_of,
+    side_named,
+)
+from generator._internal.tables.table_reading import TableReading
+
+
+def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[Line]:
+    """Yield the lines of each block, then the balances that titles and notes state."""
+    table, grid = reading.table, reading.grid
+    body = range(table.heading.row + table.heading.depth, max(table.rows, default=0) + 1)
+    money = [c.index for block in reading.plan.blocks for c in block.columns if c.field.is_numeric]
+    filled = [row for row in body if row_texts(grid, row)]
+    wordy = [row for row in filled if not any(figure_in(grid.rows[row][at]) for at in money)]
+    feet = {row for row in wordy if is_foot_row(grid, row)}
+    widest = max(grid.widths[table.heading.row :][: table.heading.depth], default=0)
+    for row in (row for row in filled if row not in wordy and widest and grid.widths[row] > widest):
+        # A comma inside an amount moves the rest of it into the next column.
+        reading.rows.findings.append(
+            reading.reporter.finding("row-cells", row, cells=grid.widths[row], columns=widest)
+        )
+    for number in range(len(reading.plan.blocks)):
+        block = _Block(reading, vocabulary, number)
+        yield from (line for row in filled if row not in feet for line in block.lines(row))
+    for row in (*table.title_rows, *(row for row in wordy if len(row_texts(grid, row)) == 1)):
+        for figure in stated_figures(grid.rows[row], (), reading.unit.factor, None):
+            if figure.role in (Role.OPENING, Role.CLOSING):
+                yield Line(row, figure.column, 0, str(figure.role), figure.label, figure.amount, is_sum=True)
+
+
+class _Block:
+    """Reads one block from top to bottom: a caption, or a total above its lines, holds until the next."""
+
+    def __init__(self, reading: TableReading, vocabulary: Vocabulary, number: int) -> None:
+        self._reading, self._vocabulary, self._number = reading, vocabulary, number
+        self._schema, self._block = reading.schema, reading.plan.blocks[number]
+        self._month = reading.period.end.month if reading.period else None
+        self._money = [column for column in self._block.columns if column.field.is_numeric]
+        headed = side_named(" ".join(column.heading for column in self._block.columns), self._schema)
+        tops = (reading.grid.rows[row][self._block.first :] for row in reading.table.title_rows[-1:])
+        above = (kind_named(cell.text, self._schema) for cells in tops for cell in cells)
+        self._section = self._headed = headed or next((kind for kind in above if kind in SIDES), None) or ""
+        self._entity = ""
+        self._has_entries = False
+        self._listed: set[str] = set()
+
+    def lines(self, row: int) -> Iterator[Line]:
+        """Yield a line for each figure of the next row."""
+        line = self._worded(row)
+        if not line.is_sum:
+            self._listed.add(line.kind)
+        elif line.kind in SIDES and self._kind(line.label) and self._has_figure(row):
+            # A side's total below its lines ends them.
+            self._section = "" if self._listed & {"", line.kind} else self._section
+            self._listed.clear()
+        for column in self._money:
+            kind = line.kind
+            if len(self._money) > 1 and kind not in (OPENING, CLOSING, Role.OTHER):
+                kind = side_named(column.heading, self._schema) or self._kind(column.heading) or ""
+            # A balance beside each entry follows from the others.
+            is_running = kind not in (line.kind, *SIDES) and not line.is_sum
+            if kind == Role.OTHER or is_running or (amount := self._amount(row, column)) is None:
+                continue
+            if amount or len(self._money) == 1 or (kind == OPENING and not self._has_figure(row)):
+                self._has_entries |= kind in SIDES
+                yield replace(line, column=column.index, kind=kind, amount=amount)
+
+    def _has_figure(self, row: int) -> bool:
+        return any(figure_in(self._reading.grid.rows[row][column.index]) for column in self._money)
+
+    def _kind(self, text: str) -> str | None:
+        kind = kind_named(text, self._schema, self._month)
+        if kind == Role.BALANCE:
+            is_inside = self._section in (OPENING, CLOSING) and ACCOUNT.search(text)
+            return self._section if is_inside else CLOSING if self._has_entries else OPENING
+        return kind
+
+    def _worded(self, row: int) -> Line:
+        """Return what the words of a row say, without its figure."""
+        cells, schema = self._reading.grid.rows[row], self._schema
+        line = Line(row, 0, self._number, "", "", Decimal(0), is_sum=True)
+        texts = [cells[at].text for at in self._block.serials]
+        for column in self._block.columns:
+            text = cells[column.index].text
+            if column.field.role in WORDS:
+                texts.append(text)
+            elif column.field.role == "entity":
+                self._entity = listed_word(text, column.field) or text.strip() or self._entity
+            elif not column.field.is_numeric:
+                line.notes[column.field.name] = text.strip()
+        labels = []
+        for text in (text for text in texts if text.strip() and not is_nothing(text)):
+            words = OUTLINE.sub("", f"{text.strip()} ").strip()
+            line.rank += rank_of(text[: text.rfind(words)])
+            if words.startswith(OF_WHICH):
+                line.is_part, words = True, words.removeprefix(OF_WHICH).lstrip(":： ")
+            kind = self._kind(words)
+            if entity := listed_word(words, schema.field_named(schema.name_of("entity") or "")):
+                self._entity = entity
+            elif kind is None or ACCOUNT.search(words):
+                labels.append(words)
+            line.kind, line.label = kind or line.kind, words or line.label
+        if labels:
+            line.is_sum = proposed_role(normalise_label(line.label)) is Role.TOTAL
+            line.label = " ".join(dict.fromkeys(labels))
+        if self._headed and line.kind in SIDES:
+            self._headed = line.kind
+        self._section = line.kind or self._section_of(line)
+        return replace(line, kind=self._section, entity=self._entity)
+
+    def _section_of(self, line: Line) -> str:
+        """Return the kind of a row whose words name none."""
+        if self._section not in SIDES:
+            is_total = line.is_sum and self._section in self._listed
+            return self._section if line.is_part or is_total else self._headed
+        is_other = side_named(line.label[-2:], self._schema) not in ("", self._section)
+        return "" if is_other and not self._headed else self._section
+
+    def _amount(self, row: int, column: MappedColumn) -> Decimal | None:
+        reading, cell = self._reading, self._reading.grid.rows[row][column.index]
+        if self._vocabulary.field_called(cell.text):
+            return None
+        if reading.answers.is_record:
+            text = spell(cell.text, column.field, reading.options, column.factor)
+        else:
+            text = read_cell(cell, column.field, reading.options, column.factor)
+        if isinstance(text, str):
+            return Decimal(text) if text else None
+        reading.rows.findings.append(problem_finding(reading.reporter, text, column.field, row, column.index))
+        return None

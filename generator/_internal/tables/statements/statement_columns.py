@@ -1,0 +1,110 @@
+"""Maps the columns of a statement: words, then figures, and the same again where the sides stand abreast."""
+
+from __future__ import annotations
+
+from generator._internal.formats.cells.amounts import read_amount
+from generator._internal.formats.cells.grid import Grid
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.name_dates import period_in_name
+from generator._internal.formats.cells.title_dates import find_dates
+from generator._internal.messages import _
+from generator._internal.tables.columns.column_contents import ColumnCells
+from generator._internal.tables.columns.column_plan import BlockDraft
+from generator._internal.tables.columns.heading_hints import OTHER_TIME
+from generator._internal.tables.columns.map_columns import Adviser, report_unheaded
+from generator._internal.tables.columns.named_columns import NamedColumns
+from generator._internal.tables.heading.header_rows import (
+    HeadingLabel,
+    MappedColumn,
+    TableBlock,
+    is_serial_heading,
+    is_village,
+)
+from generator._internal.tables.heading.split_tables import SheetTable
+from generator._internal.tables.statements.statement_lines import kind_named, side_named
+
+WORDS = ("kind", "lead")
+
+
+def is_free_statement(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> bool:
+    """Return whether a table is a statement of one village, in another layout than its schema's."""
+    schema, labels = vocabulary.schema, table.heading.labels
+    places = (
+        ColumnCells(grid, table.rows, 0, grid.width - 1).texts(one) for one in labels if is_village(one)
+    )
+    if not schema.rows.statement or any(len(set(names.values())) > 1 for names in places):
+        return False
+    has_totals = any(cell.text.strip() in schema.rows.kept_totals for row in grid.rows for cell in row)
+    return not (has_totals and {*map(schema.name_of, ("entity", *WORDS))} <= {*table.heading.texts})
+
+
+def plan_statement(draft: BlockDraft, adviser: Adviser) -> None:
+    """Add the blocks of a statement to the plan of ``draft``, which spans the whole table."""
+    schema, plan = draft.vocabulary.schema, draft.plan
+    lead, amount, entity = (schema.field_named(schema.name_of(r) or "") for r in ("lead", "amount", "entity"))
+    serials = [label for label in draft.labels if is_serial_heading(label)]
+    for label in draft.labels:
+        _report_other_periods(draft, label)
+        field = draft.vocabulary.field_of(label.upper, label.lower)
+        is_money = field in (None, amount) and bool(draft.cells.figures(label))
+        if label in serials or is_village(label) or draft.vocabulary.is_left_out(label.upper, label.lower):
+            draft.leave(label, _("网页上没有这一列"))
+        elif is_money and draft.span_word == "年" and kind_named(label.text, schema) == "other":
+            draft.take(label, amount)
+        elif is_money and _is_of_other_days(draft, label, is_known=field is not None):
+            draft.leave(label, _("不是本期的数"))
+        elif field is None:
+            draft.unplaced.append(label)
+        else:
+            # 收入 may head the names of the receipts.
+            has_words = field is amount and draft.cells.texts(label) and not is_money
+            is_first = not draft.columns or draft.columns[-1].field is amount
+            draft.take(label, lead if has_words and is_first and label != draft.labels[-1] else field)
+    villages = next((label.column for label in draft.labels if is_village(label)), None)
+    (adviser if draft.answers.is_record else NamedColumns(draft.answers.village)).finish(draft, villages)
+    report_unheaded(draft)
+    for label in list(draft.unplaced):
+        draft.leave(label, _("网页上没有这一列"))
+    plan.numbered = schema.field_named(schema.rows.counter) if schema.rows.counter else None
+    if draft.in_role("entity") is None:
+        plan.added[draft.grid.width] = entity
+    for columns in _abreast(draft.columns):
+        first, last = (plan.blocks[-1].last + 1 if plan.blocks else 0), columns[-1].index
+        numbers = tuple(label.column for label in serials if first <= label.column < last)
+        last = draft.last if columns[-1] is draft.columns[-1] else last
+        plan.blocks.append(TableBlock(first, last, tuple(columns), villages, serials=numbers))
+        money = [column.heading for column in columns if column.field is amount]
+        kinds = {(side_named(text, schema) or kind_named(text, schema) or "") for text in money}
+        if not money or len(kinds) < len(money) or (len(money) > 1 and "" in kinds):
+            code = "header-duplicate" if money else "header-missing"
+            draft.report(code, draft.table.heading.row, under=amount.name, column=amount.name)
+
+
+def _is_of_other_days(draft: BlockDraft, label: HeadingLabel, *, is_known: bool) -> bool:
+    if is_known:
+        return any(f"本{span}" in label.text for span in "月季年" if draft.span_word not in ("", span))
+    return bool(OTHER_TIME.search(label.text) or find_dates(label.text).parts)
+
+
+def _report_other_periods(draft: BlockDraft, label: HeadingLabel) -> None:
+    """Report a row that is not of the table's period, if this column gives each row its own."""
+    texts = {row: text for row, text in draft.cells.texts(label).items() if read_amount(text) is None}
+    if draft.span is None:
+        return
+    first, last = draft.span
+    named = {row: period_in_name(x) or period_in_name(f"{first.year}年{x}") for row, x in texts.items()}
+    periods = {row: one for row, one in named.items() if one and one.kind != "year"}
+    outside = [row for row, one in periods.items() if one.end < first or last < one.start]
+    if outside and len(periods) > max(1, len(texts) / 2):
+        draft.report("sheet-date-outside", outside[0], label.column, first=str(first), last=str(last))
+
+
+def _abreast(columns: list[MappedColumn]) -> list[list[MappedColumn]]:
+    """Split ``columns`` at each one of words that stands between figures."""
+    blocks: list[list[MappedColumn]] = [[]]
+    for at, column in enumerate(columns):
+        is_between = all(any(one.field.is_numeric for one in side) for side in (blocks[-1], columns[at:]))
+        if column.field.role in WORDS and is_between:
+            blocks.append([])
+        blocks[-1].append(column)
+    return list(filter(None, blocks))

@@ -1,0 +1,79 @@
+"""Turns the rows of a statement into records: the lines of each kind, then their total."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from generator._internal.formats.cells.amounts import written
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.units import amounts_in_words
+from generator._internal.messages import _
+from generator._internal.model.table import OF_WHICH
+from generator._internal.tables.cell_findings import SkippedCells
+from generator._internal.tables.heading.footers import read_footer
+from generator._internal.tables.heading.split_tables import row_texts
+from generator._internal.tables.rows.row_records import Record, TableRows
+from generator._internal.tables.statements.sheet_lines import sheet_lines
+from generator._internal.tables.statements.statement_lines import (
+    CLOSING,
+    OPENING,
+    Line,
+)
+from generator._internal.tables.statements.statement_sums import settle_lines
+from generator._internal.tables.table_reading import TableReading
+
+
+def read_statement(reading: TableReading, vocabulary: Vocabulary, constants: Mapping[str, str]) -> None:
+    """Fill ``reading.rows``; ``constants`` are the values of fields that the sheet lacks."""
+    table, plan, reporter = reading.table, reading.plan, reading.reporter
+    rows = reading.rows = TableRows(findings=list(plan.findings), skipped=list(plan.skipped))
+    lines = list(sheet_lines(reading, vocabulary))
+    name = reading.schema.name_of("amount")
+    for entity in dict.fromkeys(line.entity for line in lines):
+        kinds, faults = settle_lines([line for line in lines if line.entity == entity], reading.schema)
+        rows.records += _records(kinds, reading, constants)
+        # One figure that is misread or misplaced explains all that follow from it.
+        for line, counted in () if any(one.finding.is_error for one in rows.findings) else faults[:1]:
+            code = "statement-row" if counted is None else "sheet-total"
+            facts = {"word": _("合计"), "column": name, "stated": str(line.amount), "counted": str(counted)}
+            rows.findings.append(reporter.finding(code, line.row, line.column, under=name, **facts))
+    read, taken = {line.row for line in lines}, {(record.row, record.block) for record in rows.records}
+    for row in (*table.title_rows, *range(table.heading.row, max(table.rows, default=0) + 1)):
+        if not (texts := row_texts(reading.grid, row)):
+            continue
+        rows.footer = rows.footer.over(read_footer(texts, reading.options.year))
+        is_understood = row in read or not any(map(amounts_in_words, texts))
+        skipped = SkippedCells(reporter.sheet, row + 1, None, _("合计") if row in read else _("标题"))
+        for number, block in enumerate(plan.blocks):
+            if (row, number) not in taken:
+                bounds = block.first, block.last
+                rows.skipped.append(replace(skipped, is_understood=is_understood, bounds=bounds))
+
+
+def _records(
+    kinds: Mapping[str, list[Line]], reading: TableReading, constants: Mapping[str, str]
+) -> Iterator[Record]:
+    """Yield the records of one entity; a total or closing that the sheet lacks is left to be derived."""
+    schema, reporter = reading.schema, reading.reporter
+    names = [schema.name_of(role) or "" for role in ("entity", "kind", "lead", "amount")]
+    blank = {field.name: constants.get(field.name, "") for field in schema.fields}
+    added = {index: field.name for index, field in reading.plan.added.items()}
+
+    def record(line: Line, word: str, label: str, amount: str) -> Record:
+        stated = zip(names, (line.entity or blank[names[0]], word, label, amount), strict=True)
+        cells = {**blank, **(line.notes if amount else {}), **dict(stated)}
+        at = reading.plan.blocks[line.block].village_column
+        village = "" if at is None else reading.grid.rows[reading.table.rows[0]][at].text
+        return Record(cells, line.row, line.block, village, reporter.file, reporter.sheet, added)
+
+    total, last = schema.rows.kept_totals[0], None
+    for (kind, lines), word in zip(kinds.items(), schema.rows.statement, strict=True):
+        # A part stands below the row that it is a part of.
+        for last in sorted(lines, key=lambda one: not (one.is_sum and lines[0].is_part)):
+            label = total if last.is_sum else f"{OF_WHICH}：{last.label}" if last.is_part else last.label
+            yield record(
+                last, word, label, written(last.amount, schema.field_named(names[-1])) or str(last.amount)
+            )
+        if last and (not lines[-1].is_sum if lines else kind == CLOSING and kinds[OPENING]):
+            yield record(last, word, total, "")

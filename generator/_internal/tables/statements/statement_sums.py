@@ -1,0 +1,122 @@
+"""Proves which of a statement's figures repeat others, so that each amount is counted once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from decimal import Decimal
+from itertools import takewhile
+
+from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import Role, proposed_role
+from generator._internal.model.item import TableSchema
+from generator._internal.model.table import ZERO
+from generator._internal.system.lazy_regex import lazy_regex
+from generator._internal.tables.statements.statement_lines import (
+    CLOSING,
+    EXPENSE,
+    INCOME,
+    KINDS,
+    OPENING,
+    SIDES,
+    Line,
+    kind_named,
+    side_named,
+)
+
+# A line that does not fit, with the figure that the others give; None if it is unclear what the line is.
+Fault = tuple[Line, Decimal | None]
+# Without one of these words, 本期结余 may be income less expense and no balance.
+_MONEY_HELD = lazy_regex("(?i)余额|[末底存转]|closing")
+
+
+def settle_lines(lines: Sequence[Line], schema: TableSchema) -> tuple[dict[str, list[Line]], list[Fault]]:
+    """Return by kind the lines of one entity that are records, with at most one sum, and what is wrong."""
+    _give_sides(lines, schema)
+    kinds = {kind: [one for one in lines if one.kind == kind] for kind in KINDS}
+    if all(one.amount <= 0 for one in kinds[EXPENSE]):
+        for one in kinds[EXPENSE]:
+            one.amount = abs(one.amount)
+    for own in kinds.values():
+        _mark_parts(own)
+    opening, income, expense = (_total(kinds[kind]) for kind in KINDS[:3])
+    net, closing = income - expense, opening + income - expense
+    repeats, is_closed = {net, closing, opening + income}, bool(kinds[CLOSING])
+    faults: list[Fault] = [
+        (one, None) for one in lines if not one.kind and (one.amount not in repeats or not expense)
+    ]
+    for one in [one for one in kinds[CLOSING] if one.is_sum and not _MONEY_HELD.search(one.label)]:
+        if one.amount == net:
+            kinds[CLOSING].remove(one)
+        elif not kinds[OPENING]:
+            faults.append((one, net))
+    for kind, own in kinds.items():
+        total = _total(own)
+        stated = [one for one in own if one.is_sum and one.amount == total]
+        if kind in SIDES and not stated:
+            faults += _doubts(own, (net, closing) if own[-1:] == lines[-1:] else ())
+        for at, one in enumerate(own):
+            runs = (takewhile(lambda line: not line.is_sum, run) for run in (own[:at][::-1], own[at + 1 :]))
+            if not one.is_sum or one.amount == total:
+                continue
+            is_subtotal = kind in SIDES and (
+                stated or "小计" in one.label or kind_named(one.label, schema) is None
+            )
+            # A form that balances adds the opening to the income, and the closing to the expense.
+            is_balanced = one.amount == opening + income and (
+                kind == INCOME or (kind == EXPENSE and is_closed)
+            )
+            if not is_balanced and not (is_subtotal and one.amount in map(_added, runs)):
+                faults.insert(sum(not line.kind for line, _figure in faults), (one, total))
+        kinds[kind] = [one for one in own if not one.is_sum] + stated[-1:]
+    return kinds, faults
+
+
+def _added(lines: Iterable[Line]) -> Decimal:
+    return sum((one.amount for one in lines if not one.is_sum and not one.is_part), ZERO)
+
+
+def _total(lines: Sequence[Line]) -> Decimal:
+    has_entries = any(not one.is_sum and not one.is_part for one in lines)
+    return _added(lines) if has_entries or not lines else lines[0].amount
+
+
+def _give_sides(lines: Sequence[Line], schema: TableSchema) -> None:
+    """Give each line under no caption the side of the total below it, or else of its sign or its words."""
+    entries = [one for one in lines if not one.is_sum and one.kind in ("", *SIDES)]
+    is_signed = not any(one.kind for one in entries) and any(one.amount < 0 for one in entries)
+    below: list[Line] = []
+    for at, one in reversed(list(enumerate(lines))):
+        if one.is_sum:
+            below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[at:]))
+        elif not one.kind and len(below) == 1:
+            one.kind = below[0].kind
+        elif not one.kind:
+            one.kind = SIDES[one.amount < 0] if is_signed else side_named(one.label, schema)
+
+
+def _mark_parts(lines: Sequence[Line]) -> None:
+    """Mark the lines that break down the one above them; those that make up a total are its entries."""
+    for at, one in enumerate(lines):
+        below = list(takewhile(lambda line: not line.is_sum, lines[at + 1 :]))
+        if not below or one.is_part:
+            continue
+        ranks = {line.rank for line in lines[: at + 1] if not (line.is_part or line.is_sum)}
+        deeper = below[: next((n for n, line in enumerate(below) if line.rank in ranks), len(below))]
+        runs = (below[:end] for end in range(1, len(below) + 1)) if below[0].is_part else [deeper]
+        whole = next((run for run in runs if sum(line.amount for line in run) == one.amount), [])
+        for line in whole:
+            line.is_part = not one.is_sum
+        for line in deeper if not one.is_sum and all(line.rank for line in deeper) else ():
+            line.is_part = bool(one.rank) or line.is_part
+
+
+def _doubts(lines: Sequence[Line], results: Iterable[Decimal]) -> Iterator[Fault]:
+    """Yield the entries of a side without a total that may be one, or a balance, by figure or by word."""
+    entries = [one for one in lines if not one.is_sum and not one.is_part and one.amount]
+    for one in entries:
+        is_last = one is entries[-1] and len(entries) > 1
+        # Taken for an expense, what is left would leave nothing.
+        is_rest = is_last and one.kind != INCOME and ZERO in results
+        is_sum = is_last and len(entries) > 2 and 2 * one.amount == _added(entries)
+        if is_rest or is_sum or proposed_role(normalise_label(one.label)) in (Role.OPENING, Role.CLOSING):
+            yield one, None
