@@ -136,9 +136,9 @@ DOCUMENTS = {
 
 
 def test_documents_of_each_format_are_corrected_converted_and_purged(county: ShownCounty):
-    for name in ("village_rules", "election"):
+    for name, category in (("village_rules", "rules"), ("election", "election")):
         county.git("checkout", county.git("rev-list", "--max-parents=0", "HEAD"), f"schemas/{name}.yaml")
-        county.edit(f"schemas/{name}.yaml", "category: rules", "category: affairs")
+        county.edit(f"schemas/{name}.yaml", f"category: {category}", "category: affairs")
     for number in ("15", "16"):
         for file, text in DOCUMENTS.items():
             county.write(file, text.replace("15", number))
@@ -182,6 +182,14 @@ def test_the_command_for_a_name_without_a_period_works(county: ShownCounty):
     subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
 
     assert (county.root / AUGUST).read_text("utf-8") == LEDGER
+
+
+def test_the_commit_hook_gives_the_command_for_the_real_file(county: ShownCounty):
+    county.git("mv", AUGUST, file := f"{VILLAGE}/finance/收支.csv")
+
+    done = cunwu("check", "--staged", cwd=county.root)
+
+    assert f"git mv {file} {AUGUST}" in done.stdout + done.stderr
 
 
 def test_the_command_for_a_workbook_works(county: ShownCounty):

@@ -6,7 +6,7 @@ import os
 import re
 import shlex
 from itertools import count
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 
 from generator._internal.config.county_config import CountyConfig, mask_digits, printable
 from generator._internal.formats.cells.name_dates import period_in_name
@@ -33,10 +33,12 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         advice = _rename_advice(file, item, config)
         return Finding.of("period-unknown", place, name=mask_digits(file.name), advice=advice)
     if other := stored_records(path.parent, item.formats).get(file.stem):
-        return Finding.of("period-duplicate", place, other=config.display_path(other))
+        return Finding.of(
+            "period-duplicate", place, other=str(PurePosixPath(file.display_path).with_name(other.name))
+        )
     advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=item.formats[0])
     if suffix in _IMPORTED:
-        words = ["cunwu", "import", _from_root(path, config), "--village", village.slug, "--item", item.name]
+        words = ["cunwu", "import", _from_root(file, config), "--village", village.slug, "--item", item.name]
         if file.stem and (slug := read_stem(file.stem)[1]):
             words += ("--slug", slug)
         advice = _("请导入它，再把它移出仓库：{command}").format(command=_command(*words))
@@ -48,10 +50,10 @@ def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig)
     period = stated or Period.holding(config.settings.disclosure_start, item.period_kind or "year")
     taken = stored_records(path.parent, item.formats)
     stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
-    target = path.with_stem(next(stem for stem in stems if stem not in taken))
-    git, old, new = ["git"], _from_root(path, config), _from_root(target, config)
+    old = _from_root(file, config)
+    git, new = ["git"], old.with_stem(next(stem for stem in stems if stem not in taken))
     if file.is_private:
-        git, old, new = ["git", "-C", _from_root(path.parent, config)], path.name, target.name
+        git, old, new = ["git", "-C", str(old.parent)], PurePosixPath(old.name), PurePosixPath(new.name)
     command = _command(*git, "mv", old, new)
     if git_output(path.parent, "ls-files", "--others", "--", f":(literal){path.name}"):
         command = f"{_command(*git, 'add', old)}; {command}"
@@ -85,10 +87,12 @@ def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:
     return next((one for one in around if all(one.start <= a and b <= one.end for a, b in spans)), None)
 
 
-def _from_root(path: Path, config: CountyConfig) -> str:
-    return Path(os.path.relpath(path, config.root)).as_posix()
+def _from_root(file: SourceFile, config: CountyConfig) -> PurePosixPath:
+    # The commit hook reads copies of the public files, and the private ones may lie outside the root.
+    path = Path(os.path.relpath(file.path, config.root)).as_posix() if file.is_private else file.display_path
+    return PurePosixPath(path)
 
 
-def _command(*words: str) -> str:
-    quoted = (word if re.fullmatch(r"[\w./-]+", word) else shlex.quote(word) for word in words)
+def _command(*words: object) -> str:
+    quoted = (word if re.fullmatch(r"[\w./-]+", word) else shlex.quote(word) for word in map(str, words))
     return mask_digits(printable(" ".join(quoted)))

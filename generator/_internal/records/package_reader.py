@@ -8,7 +8,6 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from pathlib import Path
 from typing import cast
 
 from generator._internal.config.county_config import CountyConfig, mask_digits
@@ -60,8 +59,10 @@ class PackageReader:
         findings = list(listing.findings)
         resources: list[Resource] = []
         seen: dict[tuple[str, str], str] = {}
-        for listed in self._records(village, listing.files, findings):
-            file = placed(listed, self._config)
+        files = [(one, placed(one, self._config)) for one in self._records(village, listing.files, findings)]
+        if len({(file.item, file.stem) for _listed, file in files}) < len(files):
+            files.sort(key=lambda pair: not self._shown.online(pair[0].display_path))
+        for listed, file in files:
             # The log knows a record by its folder, and the site by its item.
             other = seen.setdefault((listed.item, file.stem), file.display_path)
             other = seen.setdefault((file.item, file.stem), other)
@@ -226,7 +227,8 @@ class PackageReader:
             if len(twins) > 1:
                 from generator._internal.records.standing_files import standing_file
 
-                standing = standing_file(Path(file.path) for file in twins)
+                # The commit hook reads copies, beside which there is no log.
+                standing = standing_file(self._config.root / file.display_path for file in twins)
                 twins.sort(key=lambda file: file.name != standing.name)
                 findings += (
                     Finding.of("period-duplicate", Place(file.display_path), other=twins[0].display_path)
