@@ -43,7 +43,7 @@ test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more 
 soak: ## the pipelines on real tools, the long tests, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak
 	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/pipelines
-	$(python) -m pytest --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines
+	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test
