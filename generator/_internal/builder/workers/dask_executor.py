@@ -78,8 +78,10 @@ class DaskExecutor:
             try:
                 yield from run.run_jobs(shards_of(tasks, self.portion))
             except Exception as error:
+                from distributed.comm import CommClosedError
+
                 # Any call may be the one that meets the lost scheduler, each with an error of its own.
-                if not isinstance(error, CancelledError) and client.status == "running":
+                if not isinstance(error, CancelledError | CommClosedError) and client.status == "running":
                     raise
                 raise SetupError(
                     _("和调度器断开了：已经做好的都在，再运行一次，从断开的地方接着做")
