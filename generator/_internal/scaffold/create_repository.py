@@ -20,6 +20,7 @@ from generator._internal.git.init_repository import init_repository
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
+from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
 from generator._internal.scaffold.engine_lock import lock_of
 from generator._internal.scaffold.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
@@ -61,6 +62,8 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     files = engine_files(engine)
     lock = lock_of(engine.version, engine.requirement, engine.hosts, files)
     files[LOCK] = lock.content()
+    catalogue = shipped_catalogue()
+    files |= editor_files(catalogue)
     values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()
@@ -68,7 +71,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         values["private"] = "content_private"
     else:
         files["content/.gitkeep"] = b""
-        locations = place_files(answers.townships, answers.villages, shipped_catalogue())
+        locations = place_files(answers.townships, answers.villages, catalogue)
         files |= {f"content/{name}": content for name, content in locations.items()}
         values |= {"name": answers.name, "title": answers.title}
         settings = {

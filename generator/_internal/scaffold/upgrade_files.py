@@ -10,11 +10,13 @@ from difflib import SequenceMatcher
 from enum import StrEnum
 from pathlib import Path
 
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import is_older, release_of
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.scaffold.create_repository import EngineVersion, engine_files, write_repository_files
+from generator._internal.scaffold.editor_schemas import EXTENSIONS, FOLDER, SETTINGS, editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
 from generator._internal.scaffold.engine_lock import (
     EngineLock,
@@ -118,6 +120,19 @@ def plan_upgrade(root: Path, installed: str, wanted: str = "", *, carries: bool 
     new = lock_of(installed, requirement, old.hosts, files)
     steps = tuple(_steps(root, old.files, files))
     return Upgrade(old, new, steps, None if carried_wheels(root, requirement) else wheel)
+
+
+def editor_steps(config: CountyConfig) -> Iterator[UpgradeStep]:
+    """Yield the changes to the editor's files, which follow the county's own schemas and are in no lock."""
+    root, content = config.root, config.display_path(config.settings.content)
+    files = editor_files(config.catalogue, content, _read_if_present(root / SETTINGS) or b"{}")
+    present = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*.json"))
+    for path in sorted({*present, *files}):
+        before, after = _read_if_present(root / path), files.get(path)
+        if before is None:
+            yield UpgradeStep(path, FileAction.ADDED, before, after)
+        elif before != after and path != EXTENSIONS:
+            yield UpgradeStep(path, FileAction.CHANGED if after else FileAction.REMOVED, before, after)
 
 
 def apply_upgrade(root: Path, upgrade: Upgrade) -> None:

@@ -26,6 +26,7 @@ from generator._internal.scaffold.upgrade_files import (
     Upgrade,
     UpgradeStep,
     apply_upgrade,
+    editor_steps,
     plan_upgrade,
 )
 from generator._internal.scaffold.upgrade_records import RecordsUpgrade, plan_records, upgraded_config
@@ -79,6 +80,9 @@ def upgrade(
     try:
         config = upgraded_config(folder, plan)
         records, problem = plan_records(config, effective_date(None, config.settings.as_of)), None
+        if for_editor := tuple(editor_steps(config)):
+            click.echo(_("更新 .vscode/ 里给编辑器的提示（{count} 个文件）").format(count=len(for_editor)))
+            plan = replace(plan, steps=(*plan.steps, *for_editor))
     except SetupError as error:
         records, problem = RecordsUpgrade(), error
         click.echo(_("新程序不接受这一处设置，改好以前网站不会更新：{problem}").format(problem=error))
