@@ -30,7 +30,8 @@ fields:
   - {name: 监票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 计票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 唱票人, type: string, optional: true, constraints: {maxLength: 200}}
-  - {name: 当选人, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 当选人, type: string, role: outcome, optional: true, constraints: {maxLength: 200}}
+  - {name: 公示期, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 公布单位, type: string, optional: true, constraints: {maxLength: 200}}
 unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 parts:
@@ -115,7 +116,7 @@ parts:
         得票: [赞成, 赞成票数, 所得票数, votes, vote_count, votes_received, votes_for]
         反对: [反对票数, against, votes_against]
         弃权: [abstain, abstained]
-        结果: [当选, 当选与否, result, outcome, status, elected, won, winner]
+        结果: [当选, 当选与否, 备注, result, outcome, status, elected, won, winner]
         备注: [说明, note, notes, remark, remarks]
       may_lack: [职务, 结果, 备注]
       defaults: {轮次: 首次投票}

@@ -30,6 +30,8 @@ def read(name: str, suffix: str, text: str):
         ("csv", "序号,投票人数,职位,候选人,得票（票）,当选\n1,500,主任,甲春,301,是\n2,,,乙夏,180,否\n"),
         ("csv", "Post,Candidate,Votes,Elected,Turnout\n主任,甲春,301,Yes,500\n主任,乙夏,180,No,500\n"),
         ("yaml", f"参加投票: 500\n选举方式: 无记名投票\n监票人: [丙秋, 丁冬]\n候选人: {{主任: {PAIR}}}"),
+        ("csv", "参加投票,500\n姓名,得票,备注\n主任\n甲春,301,当选\n乙夏,180,落选\n,选举委员会,2月8日\n"),
+        ("yaml", f"election: {{voted: 500, positions: [{{title: 主任, candidates: {ENGLISH}}}]}}"),
         ("yaml", f"参加投票: 500\n主任: {PAIR}"),
         ("yaml", f"votes_cast: 500\nturnout: 83%\nposition: 主任\ncandidates: {ENGLISH}"),
         ("yaml", f"rounds: [{{round: 1, voted: 500, offices: [{{name: 主任, candidates: {ENGLISH}}}]}}]"),
@@ -64,6 +66,13 @@ def test_a_tally_has_one_reading_in_any_layout(suffix: str, text: str):
 )
 def test_a_slip_is_one_finding(suffix: str, text: str, code: str):
     assert [finding.code for finding in read("election", suffix, text)[2]] == [code]
+
+
+@pytest.mark.parametrize(("named", "outcome"), [("", None), ("甲春", "当选"), ("甲春、丙秋", None)])
+def test_only_the_record_names_a_winner(named: str, outcome: str | None):
+    parts = read("election", "yaml", f"当选人: {named}\n候选人: {{甲春: 301, 乙夏: 180}}")[1]
+
+    assert parts["候选人"].keys(("得票", "结果")) == [(301, outcome), (180, None)]
 
 
 CHAPTERS = ["总则|第一条|守约。", "卫生|第二条|不得：|（一）烧荒；|（二）倒土。", "第三条|拴狗。"]

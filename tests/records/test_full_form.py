@@ -147,6 +147,7 @@ def test_pages_say_once_what_was_not_checked_and_downloads_are_valid(tmp_path: P
     for path, text in SHORT.items():
         (county / path).write_bytes(text.encode())
 
+    (county / ELECTION).with_name("2025.csv").write_bytes("姓名,得票,特长\n甲氏青松,301,篾匠\n".encode())
     shutil.copy(ROOT / "mkdocs.yml", county)
     built = cunwu("build", "--root", lean(county), "--as-of", "2026-03-20")
 
@@ -156,6 +157,8 @@ def test_pages_say_once_what_was_not_checked_and_downloads_are_valid(tmp_path: P
     assert [election.count(words) for words in ("没有核对", "应选的都选出来了", "None")] == [1, 0, 0]
     assert rules.count("记录未显示经过了哪些步骤") == 1
     assert validate(str(county / "site/xi/data/datapackage.json")).valid
+    assert "301" in (county / "site/xi/data/election-2025.yaml").read_text(encoding="utf-8")
+    assert not any("篾匠".encode() in path.read_bytes() for path in (county / "site/xi").rglob("*.*"))
 
 
 @pytest.mark.parametrize("path", SHORT)

@@ -129,3 +129,16 @@ def test_a_sentence_that_a_revised_statute_repeats_is_printed_once(county: Small
     content = page_at(county.site(), "election/").content
 
     assert content.count("过半数选民投票") == content.count("第十八条</b>") == 1
+
+
+def test_a_second_round_gets_neither_the_day_nor_the_turnout_of_the_first(county: SmallCounty):
+    rows = "{轮次: 1, 姓名: 甲春, 得票: 40, 结果: 否}, {轮次: 2, 姓名: 甲春, 得票: 95, 结果: 是}"
+    county.put("election/2026-04-18.yaml", f"选举日: 2026-04-18\n参加投票: 90\n职务: 主任\n候选人: [{rows}]")
+
+    assert lead(county) == "2026年投票，1人当选：主任甲春。"
+
+
+def test_a_tally_without_results_claims_no_outcome(county: SmallCounty):
+    county.put("election/2026.csv", "姓名,职务,应选,得票\n甲春,主任,1,60\n")
+
+    assert lead(county) == "2026年投票，得票已公布。"

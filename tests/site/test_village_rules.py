@@ -119,3 +119,12 @@ def test_a_countys_own_layout_still_shows_articles_and_warning(county: SmallCoun
     text = text_of(county.site(TODAY), "village_rules/2021/")
 
     assert "扫路。" in text and "这是以前的版本" in text
+
+
+def test_undated_markdown_is_shown_as_text_without_a_day(county: SmallCounty):
+    county.put("village_rules/2026.md", "# 公约\n第一条 <u>扫路</u>。\n## 附则\n照办。")
+
+    page = page_at(county.site(TODAY), "village_rules/2026/")
+
+    assert page.description.startswith("现行村规民约是2026年版，共1条。")
+    assert "&lt;u&gt;扫路" in page.content

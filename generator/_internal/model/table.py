@@ -61,6 +61,11 @@ class Table:
         return len(self.lines)
 
     @property
+    def is_blank(self) -> bool:
+        """Return whether no cell is filled, as in the head of a bare tally."""
+        return not any(map(any, self.texts.values()))
+
+    @property
     def is_left_out(self) -> bool:
         """Return whether this is a list that a document may leave out, and does."""
         return not self.lines and self.schema.short.is_optional

@@ -19,7 +19,6 @@ from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
 from generator._internal.records.document_keys import keys_of, main_list
-from generator._internal.records.full_form import full_form
 from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
@@ -50,6 +49,8 @@ def read_document(
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings:
             return table, tables, findings
+    from generator._internal.records.full_form import full_form
+
     keys.update(*(keys_of(field, one) for one in (head.schema, *schemas.values()) for field in one.fields))
     typed = parse_yaml(text, keys) if typed.problems and _is_yaml(file) else typed
     return _read_tables(full_form(typed, head.schema, schemas), file, head, parts, keys)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.normalise_label import folded, listed_word
@@ -26,13 +27,23 @@ def keys_of(field: Field, schema: TableSchema) -> tuple[str, ...]:
 def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None:
     """Return the field of a key, or None. Among several, the word or unit of ``value`` decides."""
     word, text = folded(key), str(value)
-    named = [f for f in schema.fields if word.removesuffix(f"({f.unit})") in map(folded, keys_of(f, schema))]
+    named = [f for f in schema.fields if word.removesuffix(f"({f.unit})") in _folded(keys_of(f, schema))]
 
     def rank(field: Field) -> tuple[bool, ...]:
-        is_refused = "enum" in field.constraints and bool(text) and not listed_word(text, field)
-        return is_refused, field.name != key, not text.endswith(field.unit)
+        is_listed = bool(listed_word(text, field))
+        return (
+            not is_listed,
+            "enum" in field.constraints and bool(text),
+            field.name != key,
+            not text.endswith(field.unit),
+        )
 
-    return min(named, key=rank, default=None)
+    return min(named, key=rank) if named[1:] else next(iter(named), None)
+
+
+@lru_cache(maxsize=1_024)
+def _folded(keys: tuple[str, ...]) -> frozenset[str]:
+    return frozenset(map(folded, keys))
 
 
 def role_for(key: str, schema: TableSchema) -> str | None:

@@ -5,6 +5,7 @@ What has no single reading stays as it was written, for the reader to report.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -18,6 +19,7 @@ from generator._internal.records.document_keys import Row, field_for, main_list,
 from generator._internal.records.list_entries import ListEntries, ShapeError, caption_cell, holds_votes
 from generator._internal.records.typed_articles import number_articles, take_chapters
 
+_ELECTED = "当选"
 _Parts = Mapping[str, TableSchema]
 _Lists = dict[str, list[Row]]
 
@@ -26,6 +28,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     """Return ``document`` with the schema's keys and spellings, and the lines of the file as typed."""
     if not isinstance(document.value, dict):
         return document
+    document = _unwrapped(document, head)
     rest, main, doubts = dict(document.value), main_list(parts), list(document.doubts)
     lists: _Lists = {}
     for name in sorted(parts, key=lambda name: name != main):
@@ -45,6 +48,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
             _row_about(row, lists[name], parts[name])
     if lists.get(main) and parts[main].name_of("votes"):
         doubts += _spread(top, lists, head, parts)
+        _mark_winners(top.cells.get(head.name_of("outcome") or "", ""), lists[main], parts[main])
     lists = {name: lists[name] for name in parts if lists.get(name)}
     for name, rows in lists.items():
         _share_with_head(rows, parts[name], top)
@@ -52,6 +56,20 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     values = {name: [row.cells for row in rows] for name, rows in lists.items()}
     lines = document.lines | _lines(top, lists)
     return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
+
+
+def _unwrapped(document: YamlText, head: TableSchema) -> YamlText:
+    """Return ``document`` with the keys that stand under its name, as under ``election:``, in its head."""
+    for key, inner in document.value.items():
+        if (
+            isinstance(inner, dict)
+            and role_for(key, head) == "lead"
+            and inner.keys().isdisjoint(document.value)
+        ):
+            lines = {path[1:] if path[:1] == (key,) else path: line for path, line in document.lines.items()}
+            outer = {name: value for name, value in document.value.items() if name != key}
+            return replace(document, value=outer | inner, lines=lines)
+    return document
 
 
 def _take_list(
@@ -146,6 +164,15 @@ def _spread(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterat
     for about, name, line in varied:
         if about.cells.pop(name, None):
             yield YamlProblem("value-varies", line, {"key": name})
+
+
+def _mark_winners(named: str, rows: list[Row], schema: TableSchema) -> None:
+    """Mark those whom the head names as elected, if each of them is the candidate of exactly one row."""
+    names = [row.cells.get(schema.name_of("candidate") or "") for row in rows]
+    winners = re.split("[、，,] ?", named)
+    if named and (outcome := schema.name_of("outcome")) and all(names.count(name) == 1 for name in winners):
+        for name in winners:
+            rows[names.index(name)].cells.setdefault(outcome, _ELECTED)
 
 
 def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:

@@ -94,7 +94,8 @@ class ListEntries:
         schema, name = self._schema, self._schema.name_of("candidate") or ""
         groups = [key for key, value in entry.items() if holds_votes(value, schema)]
         shared = row_of({key: entry[key] for key in entry if key not in groups}, lines, 0, schema)
-        given = caption_cell(str(shared.cells.pop(name)), schema) if name in shared.cells else {}
+        titles = [key for key in shared.cells if key == name or role_for(key, self._head) == "lead"]
+        given = caption_cell(str(shared.cells.pop(titles[0])), schema) if titles else {}
         for key in groups:
             is_list = any(names_list(key, part, self._head) for part in self._head.short.keys)
             for row in self.rows((*at, key), entry[key]):
@@ -159,5 +160,8 @@ def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | No
     number, text = schema.name_of("number"), schema.name_of("text")
     if number and text and all(article_number(key) and isinstance(entry[key], str) for key in entry):
         return number, text
+    candidate, votes = schema.name_of("candidate"), schema.name_of("votes")
+    if candidate and votes and all(str(one)[:1].isdecimal() for one in entry.values()):
+        return candidate, votes
     names = tuple(field.name for field in schema.fields if field.name not in schema.short.defaults)
     return names if len(names) == 2 and names[0] in schema.primary_key else None

@@ -7,14 +7,17 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
+from generator._internal.formats.cells.article_numbers import BARE
 from generator._internal.formats.csv_text import split_table
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, main_list, role_for, row_of
 from generator._internal.records.list_entries import caption_cell
+from generator._internal.records.prose.frame import organisations
 from generator._internal.tables.rows.row_kinds import is_total
 
 # A label ends at its colon, or where a count begins; the next begins after a gap.
 _LABELLED = re.compile(r"([^\d:：]{2,30})(?:[:：]\s*|(?=\d+\s*[人名张票]?。?$))(.*?)。?")
+_COUNT = re.compile("[0-9]{1,9}")
 _NEXT = re.compile(r"(?<![A-Za-z\s，；])[\s，；]+(?=[^\W\d]{2,8}\s*[:：\d])")
 
 
@@ -45,6 +48,7 @@ class _Tally:
         self._outer = (head, *(one for one in parts.values() if one.short.in_head))
         self._votes, self._name = (self._schema.name_of(role) or "" for role in ("votes", "candidate"))
         self._above: dict[str, Any] = {}
+        self._caption = ""
         self.top = Row({}, {}, 1)
         self.headings: list[str] = []
         self.rows: list[Row] = []
@@ -62,6 +66,7 @@ class _Tally:
         row = row_of(written, {}, line, schema)
         name, votes = row.cells.get(self._name, ""), row.cells.get(self._votes, "")
         roles = {role_for(cell, schema) for cell in filled} - {None}
+        is_row = self.headings and filled[1:] and (name or any(map(str.isdecimal, filled)))
         if cells[0].startswith("<<<<<<<"):
             self.problems.append(YamlProblem("row-unmerged", line))
         elif len(roles) > 1 and roles & {"votes", "candidate"} and not any(map(str.isdecimal, filled)):
@@ -72,22 +77,24 @@ class _Tally:
             self._check_total(votes, line)
         elif votes and self._is_label(name):
             self._state(name, votes, line)
-        elif (
-            not self.headings
-            or len(filled) == 1
-            or self._is_label(filled[0])
-            or re.search("[:：]", filled[0])
-        ):
+        elif not is_row or self._is_label(filled[0]) or re.search("[:：]", filled[0]):
             self._note(filled, line)
         elif any(cells[len(self.headings) :]):
             sizes = {"cells": str(len(cells)), "columns": str(len(self.headings))}
             self.problems.append(YamlProblem("row-cells", line, sizes))
         else:
-            # A post or round is often written once, in a cell merged downwards.
-            self._above |= {
-                key: row.cells[key] for key in schema.primary_key if key in row.cells and key != self._name
-            }
-            self.rows.append(row._replace(cells=self._above | row.cells))
+            self._add(row)
+
+    def _add(self, row: Row) -> None:
+        """Add a candidate. A post or round is often written once: in a merged cell, or as a caption."""
+        if self._caption and self._schema.name_of("post") not in row.cells:
+            self._above[self._schema.name_of("post") or ""] = self._caption
+            text = self._head.name_of("text") or ""
+            self.top.cells[text] = self.top.cells[text].removesuffix(self._caption).strip()
+        shared = (key for key in self._schema.primary_key if key in row.cells and key != self._name)
+        self._above |= {key: row.cells[key] for key in shared}
+        self._caption = ""
+        self.rows.append(row._replace(cells=self._above | row.cells))
 
     def _is_label(self, text: str) -> bool:
         return any(field_for(text, schema) for schema in self._outer)
@@ -95,7 +102,8 @@ class _Tally:
     def _check_total(self, stated: str, line: int) -> None:
         """Hold a total against the votes above it: all of them, those of the round, or those of the post."""
         if not all(
-            text.isdecimal() for text in (stated, *(row.cells.get(self._votes, "") for row in self.rows))
+            _COUNT.fullmatch(text)
+            for text in (stated, *(row.cells.get(self._votes, "") for row in self.rows))
         ):
             return
         keys, gaps = self._schema.primary_key, []
@@ -122,6 +130,7 @@ class _Tally:
             elif not self.top.cells and not self.headings:
                 self._state(lead, words, line)
             else:
+                self._caption = words if BARE.fullmatch(words) else ""
                 self.top.cells[text] = f"{self.top.cells.get(text, '')}\n{words}".strip()
 
     def _pairs(self, cells: Sequence[str]) -> Iterator[tuple[str, str]]:
@@ -136,7 +145,7 @@ class _Tally:
             ]
             if len(pairs) == len(found):
                 yield from ((label, words or next(rest, "")) for label, words in pairs)
-            elif len(cells) > 1 and (words := next(rest, "")):
+            elif len(cells) > 1 and not organisations(cell) and (words := next(rest, "")):
                 yield cell, words
             else:
                 yield "", cell.lstrip("# ")

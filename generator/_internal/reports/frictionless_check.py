@@ -108,7 +108,7 @@ def _schema_findings(item: DisclosureItem) -> Iterator[Finding]:
 def table_findings(table: Table, path: str) -> Iterator[Finding]:
     """Yield what Frictionless refuses in a table, at the lines of the file, without quoting a cell."""
     rows = list(zip(*table.texts.values(), strict=True))
-    errors = FrictionlessValidator(table.schema).errors(list(table.texts), rows) if rows else ()
+    errors = () if table.is_blank else FrictionlessValidator(table.schema).errors(list(table.texts), rows)
     for kind, index, column in errors:
         # An erasure outranks the length and form that the cell had.
         if kind == "constraint-error" and index is not None and ERASED in table.texts[column][index]:

@@ -119,7 +119,7 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
     files, entries = [], []
     tables = {"": resource.table, **resource.parts}
     for number, (part, table) in enumerate(tables.items()):
-        if part and not len(table):
+        if table.is_blank:
             continue
         part_name = f"{name}-{number}" if part else name
         file = _file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
