@@ -33,7 +33,6 @@ fields:
   - {name: 当选人, type: string, role: outcome, optional: true, constraints: {maxLength: 200}}
   - {name: 公示期, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 公布单位, type: string, optional: true, constraints: {maxLength: 200}}
-unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 parts:
   投票:
     title: 投票情况
@@ -174,6 +173,7 @@ parts:
       - {name: 废票, type: integer, unit: 张, example: "4", role: invalid, constraints: {required: true, minimum: "0"}}
       - {name: 结果, type: string, example: 罢免通过, role: outcome, constraints: {required: true, enum: [罢免通过, 罢免未通过]}}
     primaryKey: [职务, 姓名, 投票日]
+unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 short:
   ask: [名称, 类型, 选举日, 应选总数]
   may_lack: [名称, 选举日]

@@ -17,7 +17,6 @@ fields:
   - {name: 适用范围, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 附则, type: string, optional: true, constraints: {maxLength: 2000}}
   - {name: 备注, type: string, optional: true, constraints: {maxLength: 2000}}
-unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 parts:
   条款:
     title: 条款
@@ -68,6 +67,7 @@ parts:
       may_lack: [会议]
       in_head: true
       from_head: {日期: 通过日期}
+unshown: [村, 村名, 村庄, 行政村, 乡镇, 年度, 年份, village, village_name, township, county, year]
 short:
   ask: [名称, 通过日期]
   may_lack: [名称, 通过日期]

@@ -170,3 +170,13 @@ def test_import_takes_a_record_whole_or_not_at_all(tmp_path: Path, path: str):
     assert (errors(refused), (county / path).exists()) == ([("key-unknown", "")], False)
     assert imported(county, SHORT[path].encode(), name="a.yaml")[0] == 0
     assert not compared(path, (county / path).read_bytes())
+
+
+def test_a_tally_is_imported_as_it_would_be_committed(tmp_path: Path):
+    county = county_at(tmp_path / "county")
+    (county / ELECTION).unlink()
+    tally = "溪口村选举结果\n参加投票,姓名,得票\n500,甲氏青松,301\n".encode()
+    item = sample_config().catalogue.versions["election"][-1]
+
+    assert errors(imported(county, tally, name="2026-02-08.csv")[1]) == []
+    assert fields_of(item, (county / ELECTION).read_bytes()) == fields_of(item, tally, "2026-02-08.csv")

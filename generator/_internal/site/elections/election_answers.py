@@ -77,6 +77,11 @@ def post_name(post: str) -> str:
     return _(post) if post in (N_("主任"), N_("副主任"), N_("委员")) else post
 
 
+def _before_name(post: str) -> str:
+    """Return a post to stand before a name; Chinese sentences leave no gap, which an English word needs."""
+    return f"{post} " if post and post.isascii() else post_name(post)
+
+
 def outcome_of(vote: Vote) -> str:
     """Return how a vote ended, without names: search and group chats would keep that of a recall."""
     said = [
@@ -107,7 +112,9 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
     """Return the lead, which names everybody by office; what is too long for it goes into its details."""
     first, last = team.votes[0].resource, team.votes[-1].resource
     offices = [
-        _("{post}{names}").format(post=post_name(post), names=_("、").join(row["candidate"] for row in rows))
+        _("{post}{names}").format(
+            post=_before_name(post), names=_("、").join(row["candidate"] for row in rows)
+        )
         for post, rows in team.offices.items()
     ]
     wording, rest = _("{occasion}：{offices}。"), []
@@ -214,7 +221,7 @@ def _round(row: Row) -> str:
 def _tallies(team: Team) -> Iterator[str]:
     for row in team.holders:
         vote = row["vote"]
-        text = _("{post}{candidate}得{votes}票").format(**row | {"post": post_name(row["post"])})
+        text = _("{post}{candidate}得{votes}票").format(**row | {"post": _before_name(row["post"])})
         later = [translate_term(row["round"])] if row["round"] != vote.rounds[0]["round"] else []
         yield qualified(text, later if vote.is_renewal else [_dated_kind(vote)])
 

@@ -248,7 +248,7 @@ def _load_published_document(
 ) -> tuple[TableHints, Mapping[str, str]]:
     snapshot = context.snapshot()
     if all(candidate.stem != file_stem for candidate in published_documents(item, village, snapshot)):
-        raise BadFormError(_("没有这一份，请在单子里选。"))
+        raise BadFormError(_("没有这一份，请在单子里选。用 git 提交的计票表和原文，请仍在 git 里改。"))
     period, _dash, slug = file_stem.partition("--")
     hints = TableHints(village, item.name, period, slug)
     file = file_of(hints, snapshot)

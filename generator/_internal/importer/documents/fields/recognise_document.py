@@ -79,7 +79,8 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
         _take_text(reading, tables)
     non_empty = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
     source_lines = tuple(_line(reading, index, number) for number, index in enumerate(non_empty, 1))
-    if any(line.disposition == OPEN for line in source_lines) and (tally := tally_fields(item, blocks)):
+    is_open = any(line.disposition == OPEN for line in source_lines)
+    if (is_open or len(blocks) == 1) and (tally := tally_fields(item, blocks)):
         return RecognisedDocument(
             tally, tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
         )
