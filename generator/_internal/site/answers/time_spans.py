@@ -168,6 +168,11 @@ def events_of(village_data: VillageData, resource: Resource) -> Sequence[Resourc
     """Return the tables of an item that is disclosed by event; none for any other."""
     if resource.item.cadence != "event" or resource.item.is_document:
         return ()
+    # Sums of a period are no events: a year's may contain a quarter's.
+    if any(
+        one[-1].also_holds == resource.item.name for one in village_data.config.catalogue.versions.values()
+    ):
+        return ()
     # A list under one scheme's name may add to a list of all.
     return (
         village_data.items[resource.item.name]
