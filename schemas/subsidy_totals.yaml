@@ -2,6 +2,7 @@ name: subsidy_totals
 title: 补贴分项汇总
 description: 每种补贴发给多少户、多少人，一共多少钱；不写姓名
 fields:
+  - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 补贴项目, type: string, example: 耕地地力保护补贴, role: lead, aliases: [补贴名称, 项目, 项目名称, 名称, 补贴, 补贴类型, 补贴种类, 补贴类别, 类别, 类型, 补助项目, 补助名称, 资金名称, 资金项目, 补贴项目名称, 政策名称, scheme, scheme name, subsidy, subsidy name, subsidy type, program, programme, item, type, category], constraints: {required: true, maxLength: 60}}
   - {name: 组, type: string, optional: true, example: 一组, role: group, aliases: [组别, 村民小组, 小组, group]}
   - {name: 户数, type: integer, unit: 户, optional: true, example: "286", aliases: [受益户数, 享受户数, 发放户数, 补贴户数, 补助户数, 涉及户数, 领取户数, 保障户数, 农户数, 受益农户数, 总户数, households, number of households, household count], constraints: {minimum: "0"}}
@@ -21,6 +22,7 @@ glossary:
   万元: [10k yuan, 10000 yuan, "10,000 yuan"]
   亩: [mu]
   合计: [total, totals, grand total]
+primaryKey: [序号]
 disclosure:
   category: welfare
   question: 各项补贴发给多少户，一共多少钱？

@@ -103,6 +103,12 @@ def test_totals_are_imported_as_totals(county: NewCounty):
     assert (county.root / VILLAGE / "subsidy_totals/2026Q3.csv").is_file()
 
 
+def test_a_sum_that_sounds_like_a_scheme_is_not_counted_again(county: NewCounty):
+    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", f"{TOTALS}全部补贴,23,1234\n")
+
+    assert "row-doubt" in county.run("check", code=1)
+
+
 def test_a_name_among_totals_is_an_error_without_the_hook_too(county: NewCounty):
     county.write(f"{VILLAGE}/subsidy/2026Q3.csv", TOTALS.replace("农村低保", "张大山"))
 

@@ -36,6 +36,9 @@ _EXPENSE_VERB = lazy_regex(r"付(?!款|出)|支付|购|买|报销|发放|缴纳"
 _VERB = lazy_regex(
     rf"{_INCOME_VERB.pattern}|{_EXPENSE_VERB.pattern}|缴|交|发(?!生)|拨|退|还|结[算清息]|提取|收购"
 )
+_SCHEME = lazy_regex(
+    "(?i)[补贴助偿奖金费保款养]|计划|改造|退耕|subsid|allowance|grant|pension|pay|compensat|assist|benefit|relief"
+)
 _PAYMENT = lazy_regex(r"费|款$|工资|补[贴助]|利息|结息|租金|报酬|收益|.收入$|捐|慰问|维修|分红|备用金")
 _BALANCE = lazy_regex(
     r"余额|结[余存转]|剩|余款|滚存|(?:^|[月期季年页初底末份度账])转来|实存|余$|(?<![转缴取])存$"
@@ -135,6 +138,11 @@ def _balance_role(label: str, month: int | None) -> Role:
 def sounds_like_payment(label: str) -> bool:
     """Return whether a label has the words of a single receipt or payment."""
     return bool(_VERB.match(label) or _PAYMENT.search(label))
+
+
+def names_a_scheme(label: str) -> bool:
+    """Return whether a label has the words of a subsidy or of relief."""
+    return _SCHEME.search(label) is not None
 
 
 def side_by_verb(label: str) -> str:

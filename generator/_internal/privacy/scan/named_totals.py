@@ -5,17 +5,13 @@ from __future__ import annotations
 import re
 
 from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.row_words import names_a_scheme, proposed_role
 from generator._internal.model.item import TableSchema
 from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.find_names import find_names
 from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.records.totals_table import is_count, totals_rows
 from generator._internal.tables.heading.footers import is_footer
-
-# A name in Latin letters is known only by the lack of these.
-_PAID = re.compile(
-    "(?i)[补贴助偿奖金费保款计]|subsid|allowance|grant|pension|pay|compensat|assist|benefit|total"
-)
 
 
 def lists_persons(content: bytes, schema: TableSchema) -> bool:
@@ -31,8 +27,11 @@ def names_persons(content: bytes, schema: TableSchema) -> bool:
             continue
         if any(_holds_name(normalise_label(text)) for _field, text in row):
             return True
+        # A name in Latin letters is known only by standing for one person.
         leads = [text for field, text in row if field and field.role == "lead"]
-        if "1" in counts and not all(_PAID.search(text) or may_state_facts(text) for text in leads):
+        if "1" in counts and not all(
+            names_a_scheme(text) or proposed_role(text) or may_state_facts(text) for text in leads
+        ):
             return True
     return False
 

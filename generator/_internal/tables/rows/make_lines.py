@@ -20,6 +20,7 @@ from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import (
     Role,
     balance_role,
+    names_a_scheme,
     names_only_a_balance,
     names_only_a_sum,
     proposed_role,
@@ -220,6 +221,18 @@ class LineMaker:
                 line.likeness = min(line.likeness, Likeness.WORDS)
             if line.likeness is Likeness.WORDS and not self._sides and marks["serial"] and not line.hint:
                 line.likeness = Likeness.CELLS
+        if self._context.schema.name_of("count"):
+            self._unmark_sum_of_schemes()
+
+    def _unmark_sum_of_schemes(self) -> None:
+        """Let arithmetic judge a line that equals all others in every column: it may sound like a scheme."""
+        lines = [line for line, _marks in self._marks if line.worded is None]
+        sums: dict[str, Decimal] = {}
+        for name, amount in (pair for line in lines for pair in line.amounts.items()):
+            sums[name] = sums.get(name, 0) + amount
+        for line in lines:
+            if all(2 * amount == sums[name] for name, amount in line.amounts.items() if amount):
+                line.likeness = Likeness.NONE
 
     def _is_settled(self, record: Record, line: FigureLine) -> bool:
         schema, is_own = self._context.schema, self._context.is_record and self._context.has_own_heading
@@ -315,6 +328,9 @@ class LineMaker:
             return Likeness.WORDS
         if self._sides and (sounds_like_payment(label) or any(word in label for word in self._keywords)):
             return Likeness.WORDS
+        if self._context.schema.name_of("count"):
+            # Rows that count their recipients are schemes, and one of them may well outweigh the rest.
+            return Likeness.WORDS if names_a_scheme(label) else Likeness.NONE
         is_name = 1 < len(label) <= _LONGEST_NAME and label[:1] in SURNAMES and not is_place_name(label)
         return Likeness.WORDS if is_name or "某" in label or "*" in label else Likeness.NONE
 
