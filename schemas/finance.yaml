@@ -45,12 +45,12 @@ glossary:
   借方: [debit]
   贷方: [credit]
   上月结转: [
-    opening, opening balance, beginning balance, starting balance, start balance, initial balance, balance start, balance beginning,
+    opening, start, starting, beginning, initial, opening balance, beginning balance, starting balance, start balance, initial balance, balance start, balance beginning,
     previous balance, prior balance, last balance, balance last, balance previous, balance forward,
     brought forward, balance brought forward, b/f, balance b/f, balance b/d, carryover, carried over, balance carried over]
   结转: [carried forward, carry forward, balance carried forward, c/f, balance c/f, balance c/d]
   余额: [balance, cash on hand, cash in hand]
-  本月结余: [closing, closing balance, ending balance, end balance, balance end, final balance, remaining balance, net]
+  本月结余: [closing, end, ending, closing balance, ending balance, end balance, balance end, final balance, remaining balance, net]
   收入合计: [total income, income total, total revenue, total receipts]
   支出合计: [total expense, total expenses, expense total, total expenditure, total payments]
   本年累计: [year to date, ytd]

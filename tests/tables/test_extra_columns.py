@@ -62,3 +62,9 @@ def test_a_category_that_only_names_sides_tells_them_apart():
     record = committed("日期,类别,摘要,金额\n2026-10-07,收入,租金,800\n2026-10-15,支出,修路,300\n")
 
     assert (errors_of(record), flows_of(record)) == ([], [800, -300])
+
+
+def test_a_ledger_without_summaries_names_its_entries_by_their_categories():
+    record = committed("日期,类别,收入,支出\n2026-10-07,租金,800,\n2026-10-15,办公费,,300\n")
+
+    assert (errors_of(record), list(record.table.texts["摘要"][-2:])) == ([], ["租金", "办公费"])

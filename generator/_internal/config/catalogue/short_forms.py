@@ -31,7 +31,7 @@ def load_short_form(section: Section) -> ShortForm:
 
 def with_short_spellings(fields: tuple[Field, ...], section: Section) -> tuple[Field, ...]:
     """Return ``fields`` with the spellings that earlier schemas state under ``short``."""
-    if "spellings" not in section:
+    if "spellings" not in section.names():
         return fields
     by_name = {field.name: field for field in fields}
     for name, words in section.section("spellings").entries():

@@ -44,7 +44,9 @@ _BALANCE = lazy_regex(
     r"余额|结[余存转]|剩|余款|滚存|(?:^|[月期季年页初底末份度账])转来|实存|余$|(?<![转缴取])存$"
     r"|^(?:期|月|年)[初末底]数?$|^[承接]?上[月期季]$"
 )
-_ENGLISH_BALANCE = lazy_regex("(?i:balance|forward|(?:carry|carried|left)-?(?:over|from)|^opening|surplus)")
+_ENGLISH_BALANCE = lazy_regex(
+    "(?i:balance|forward|(?:carry|carried|left)-?(?:over|from)|^opening|^initial|start(?:of|ing)|beginning|[oi]nhand|^remaining|surplus)"
+)
 # Cash or deposits: as a row's whole label, this names a balance.
 _CASH_OR_DEPOSIT = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
 SIGNATURE = lazy_regex(

@@ -18,7 +18,7 @@ from generator._internal.tables.cell_findings import CellFinding
 from generator._internal.tables.columns.column_contents import take_turns
 from generator._internal.tables.columns.column_plan import BlockDraft, ColumnPlan
 from generator._internal.tables.columns.extra_columns import Extra, extra_findings
-from generator._internal.tables.heading.header_rows import HeadingLabel
+from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn
 from generator._internal.tables.heading.split_tables import has_own_heading
 from generator._internal.tables.layouts.single_amount import mark_of
 
@@ -71,6 +71,8 @@ class NamedColumns:
         present = {column.field.name for column in draft.columns} | draft.supplied
         found = extra_findings(extras, draft.vocabulary.schema, present, of_persons=draft.reporter.hides_all)
         draft.plan.findings += map(CellFinding, found)
+        if not draft.plan.findings:
+            _name_entries_by_category(draft)
         return None
 
     def _compare_village(self, draft: BlockDraft, label: HeadingLabel) -> None:
@@ -119,6 +121,13 @@ def _take_for_absent(draft: BlockDraft, label: HeadingLabel) -> None:
     field = next((field for field in draft.vocabulary.schema.fields if field.name == name), None)
     if field and not draft.labels_of(name) and not any(map(mark_of, draft.cells.texts(label).values())):
         draft.take(label, field)
+
+
+def _name_entries_by_category(draft: BlockDraft) -> None:
+    """Let a ledger's categories be its summaries too, if it has no column that may hold them."""
+    schema, category = draft.vocabulary.schema, draft.in_role("category")
+    if draft.vocabulary.sides and category and (lead := schema.name_of("lead")) and not draft.labels_of(lead):
+        draft.columns.append(MappedColumn(category.column, category.text, schema.field_named(lead)))
 
 
 def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
