@@ -47,6 +47,14 @@ def test_an_opening_in_unknown_words_is_not_silently_income():
     assert [line for line, _code in errors_of(record)] == [2]
 
 
+def test_a_payment_that_mentions_a_balance_is_an_entry():
+    record = committed(
+        f"{HEAD}2026-10-03,Sale of surplus bricks,80,\n2026-10-09,Balance of road contract,,20\n"
+    )
+
+    assert (errors_of(record), flows_of(record)) == ([], [80, -20])
+
+
 def test_a_list_gives_names_areas_and_amounts():
     rows = "1,Abdurehim Muhemmet Tursun,2,95,190\n2,Li Mou,3,95,285\nTotal,,5,,475\n"
 

@@ -47,6 +47,7 @@ _BALANCE = lazy_regex(
 _ENGLISH_BALANCE = lazy_regex(
     "(?i:balance|forward|(?:carry|carried|left)-?(?:over|from)|^opening|^initial|start(?:of|ing)|beginning|[oi]nhand|^remaining|surplus)"
 )
+_ENGLISH_PAYMENT = lazy_regex("(?i:sale|sold|purchase|payment|paid|contract|interest|lease|fee)")
 # Cash or deposits: as a row's whole label, this names a balance.
 _CASH_OR_DEPOSIT = lazy_regex(r"(?<!定期)存款$|^(?:库存)?现金$|库存现金$|^存(?:信用社|银行|农商)")
 SIGNATURE = lazy_regex(
@@ -107,7 +108,7 @@ def proposed_role(label: str, month: int | None = None) -> Role | None:
     """Return the role that a label's words suggest in a table of ``month``; None for an entry's words."""
     if _OF_WHICH.match(label):
         return Role.PART
-    if _ENGLISH_BALANCE.search(label):
+    if _ENGLISH_BALANCE.search(label) and not _ENGLISH_PAYMENT.search(label):
         return Role.BALANCE
     if len(label) > _LONGEST_LABEL or _VERB.match(label):
         return None
