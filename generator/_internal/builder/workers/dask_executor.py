@@ -78,7 +78,7 @@ class DaskExecutor:
             try:
                 yield from run.run_jobs(shards_of(tasks, self.portion))
             except Exception as error:
-                from distributed.comm import CommClosedError
+                from distributed.comm.core import CommClosedError
 
                 # Any call may be the one that meets the lost scheduler, each with an error of its own.
                 if not isinstance(error, CancelledError | CommClosedError) and client.status == "running":
