@@ -127,6 +127,7 @@ _DATA_FOLDERS = (
     "records/tally_sheet.py",
     "records/full_form.py",
     "records/titles.py",
+    "records/guest_tables.py",
     "records/row_doubts.py",
     "records/saved_table.py",
     "records/committed_table.py",

@@ -24,6 +24,9 @@ WITH_BALANCES = (
     "序号,项目,金额;一,期初余额,1000;二,收入,700;1,鱼塘,700;三,支出,90;1,办公费,90;四,期末余额,1610;,其中：现金,10;,银行存款,1600",
     "收支公布表;单位：万元;上期结余：0.1;项目,金额;加：本期收入,0.07;减：本期支出,0.009;制表：某某,审核：某某",
     "收入项目,金额,支出项目,金额;上期结余,1000,办公费,90;鱼塘,700,期末结余,1610;总计,1700,总计,1700",
+    "项目,第三季度金额;上季度末结余,1000;本季度收入,700;鱼塘,700;本季度支出,90;办公费,90;本季度末结余,1610",
+    "项目,金额;期初余额,1000;鱼塘,500;补助,200;办公费,90;期末余额,1610",
+    "月份,期初余额,收入,支出,期末余额;2026-07,1000,300,90,1210;2026-08,1210,400,0,1610",
     "期初余额,收入,支出,期末余额;1000,700,90,1610",
     "Item,Amount;Opening balance,1000;Income,;Pond,700;Total income,700;"
     "Expenses,;Office,90;Total expenses,90;Closing balance,1610",
@@ -45,6 +48,7 @@ WITHOUT = (
     "科目,类别,金额,占比;鱼塘,收入,700,100%;办公费,支出,90,100%;收入合计,,700,;支出合计,,90,",
     "quarter,type,category,amount_yuan;2026Q3,Income,Pond,700;2026Q3,Expense,Office,90",
     "村名,项目,收入,支出;青石村,鱼塘,700,;青石村,办公费,,90",
+    "项目,行次,本期数;一、经营收入,1,500;加：补助收入,2,200;减：经营支出,3,60;管理费用,4,30;二、本期收益,5,610",
     "category,type,amount;Pond,income,700;Office,expense,90",
     "category,income,expense;Pond,700,;Office,,90;Total,700,90",
 )
@@ -123,6 +127,12 @@ def test_balances_run_from_a_month_through_a_quarter_s_ledger_into_the_next_mont
 
     assert findings(package) == []
     assert figures(package) == [(900, 0, 50, 850), (850, 300, 27, 1123), (1123, 0, 3, 1120)]
+
+
+def test_each_month_of_a_quarter_s_ledger_may_bring_the_balance_forward(read):
+    package = read(Q2=JUNE.replace("-06-", "-05-") + ";2026-06-01,上月结转,850,;2026-06-02,买墨,,3")
+
+    assert (findings(package), figures(package)) == ([], [(900, 0, 53, 847)])
 
 
 def test_a_quarter_s_ledger_beside_one_of_its_months_is_one_error_and_is_not_counted(read):

@@ -44,7 +44,7 @@ def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: 
         if sum(map(bool, named)) > 1 and any(field and field.role in _SINGLE_ROLES for field in named):
             return False
         known = [field.name for field in map(of_guest.field_called, cells) if field]
-        if len(set(known)) > 1 or len(known) > 2:
+        if len(set(known)) > 1 or len(known) > 2 or (known and max(map(len, rows)) == len(cells) == 2):
             # The heading may have a second row, and a column of days a heading that nobody knows.
             named += (of_host.field_called(cell) for row in rows[index + 1 : index + 2] for cell in row)
             days = (_DAY.fullmatch(cell) for row in rows[index:] if len(row) > 2 for cell in row[:2])

@@ -99,8 +99,10 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
         return
     ledger = check.ledger(table)
     first = {series_rows[0] for series_rows in ledger.rows.values()}
+    # In a ledger of several months, each may begin by repeating the balance.
+    is_longer = resource.period.kind in resource.item.also_covers
     for index in rows:
-        if index not in first or ledger.income[index] or ledger.expense[index]:
+        if not (index in first or is_longer) or ledger.income[index] or ledger.expense[index]:
             place = Place(resource.path, table.lines[index], next(iter(where)))
             yield Finding.of("category-opening", place, category=_category(resource, where, index))
 

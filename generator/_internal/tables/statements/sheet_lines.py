@@ -50,6 +50,7 @@ def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[Line]
     for number in range(len(reading.plan.blocks)):
         block = _Block(reading, vocabulary, number)
         yield from (line for row in filled if row not in feet for line in block.lines(row))
+        yield from block.ends.values() if OPENING in block.ends else ()
     for row in (*table.title_rows, *(row for row in wordy if len(row_texts(grid, row)) == 1)):
         for figure in stated_figures(grid.rows[row], (), reading.unit.factor, None):
             if figure.role in (Role.OPENING, Role.CLOSING):
@@ -69,6 +70,8 @@ class _Block:
         above = (kind_named(cell.text, self._schema) for cells in tops for cell in cells)
         self._section = self._headed = headed or next((kind for kind in above if kind in SIDES), None) or ""
         self._entity = ""
+        # Of balances that stand beside each entry, the first opening and the last closing.
+        self.ends: dict[str, Line] = {}
         self._has_entries = False
         self._listed: set[str] = set()
 
@@ -85,9 +88,13 @@ class _Block:
             kind = line.kind
             if len(self._money) > 1 and kind not in (OPENING, CLOSING, Role.OTHER):
                 kind = side_named(column.heading, self._schema) or self._kind(column.heading) or ""
-            # A balance beside each entry follows from the others.
-            is_running = kind not in (line.kind, *SIDES) and not line.is_sum
-            if kind == Role.OTHER or is_running or (amount := self._amount(row, column)) is None:
+            if kind == Role.OTHER or (amount := self._amount(row, column)) is None:
+                continue
+            if kind not in (line.kind, *SIDES) and not line.is_sum:
+                end = replace(
+                    line, column=column.index, kind=kind, label=column.heading, amount=amount, is_sum=True
+                )
+                self.ends[kind] = self.ends.get(kind, end) if kind == OPENING else end
                 continue
             if amount or len(self._money) == 1 or (kind == OPENING and not self._has_figure(row)):
                 self._has_entries |= kind in SIDES

@@ -6,8 +6,10 @@ from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.name_dates import period_in_name
+from generator._internal.formats.cells.row_words import Role
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.messages import _
+from generator._internal.model.period import Period
 from generator._internal.tables.columns.column_contents import ColumnCells
 from generator._internal.tables.columns.column_plan import BlockDraft
 from generator._internal.tables.columns.heading_hints import OTHER_TIME
@@ -34,8 +36,12 @@ def is_free_statement(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> 
     )
     if not schema.rows.statement or any(len(set(names.values())) > 1 for names in places):
         return False
-    has_totals = any(cell.text.strip() in schema.rows.kept_totals for row in grid.rows for cell in row)
-    return not (has_totals and {*map(schema.name_of, ("entity", *WORDS))} <= {*table.heading.texts})
+    roles = {f.role: one.column for one in labels if (f := vocabulary.field_of(one.upper, one.lower))}
+    if not {"entity", *WORDS} <= roles.keys():
+        return True
+    return all(
+        grid.rows[row][roles["lead"]].text.strip() not in schema.rows.kept_totals for row in table.rows
+    )
 
 
 def plan_statement(draft: BlockDraft, adviser: Adviser) -> None:
@@ -49,7 +55,7 @@ def plan_statement(draft: BlockDraft, adviser: Adviser) -> None:
         is_money = field in (None, amount) and bool(draft.cells.figures(label))
         if label in serials or is_village(label) or draft.vocabulary.is_left_out(label.upper, label.lower):
             draft.leave(label, _("网页上没有这一列"))
-        elif is_money and draft.span_word == "年" and kind_named(label.text, schema) == "other":
+        elif is_money and _is_of_these_days(draft, label):
             draft.take(label, amount)
         elif is_money and _is_of_other_days(draft, label, is_known=field is not None):
             draft.leave(label, _("不是本期的数"))
@@ -80,6 +86,21 @@ def plan_statement(draft: BlockDraft, adviser: Adviser) -> None:
             draft.report(code, draft.table.heading.row, under=amount.name, column=amount.name)
 
 
+def _period_in(text: str, year: int) -> Period | None:
+    """Return the part of a year that a text names."""
+    period = period_in_name(text) or period_in_name(f"{year}年{text}")
+    return period if period and period.kind != "year" else None
+
+
+def _is_of_these_days(draft: BlockDraft, label: HeadingLabel) -> bool:
+    if draft.span_word == "年":
+        return kind_named(label.text, draft.vocabulary.schema) == Role.OTHER
+    period = _period_in(label.text, draft.span[0].year) if draft.span else None
+    return (
+        period is not None and (period.start, period.end) == draft.span and not OTHER_TIME.search(label.text)
+    )
+
+
 def _is_of_other_days(draft: BlockDraft, label: HeadingLabel, *, is_known: bool) -> bool:
     if is_known:
         return any(f"本{span}" in label.text for span in "月季年" if draft.span_word not in ("", span))
@@ -92,8 +113,7 @@ def _report_other_periods(draft: BlockDraft, label: HeadingLabel) -> None:
     if draft.span is None:
         return
     first, last = draft.span
-    named = {row: period_in_name(x) or period_in_name(f"{first.year}年{x}") for row, x in texts.items()}
-    periods = {row: one for row, one in named.items() if one and one.kind != "year"}
+    periods = {row: one for row, text in texts.items() if (one := _period_in(text, first.year))}
     outside = [row for row, one in periods.items() if one.end < first or last < one.start]
     if outside and len(periods) > max(1, len(texts) / 2):
         draft.report("sheet-date-outside", outside[0], label.column, first=str(first), last=str(last))

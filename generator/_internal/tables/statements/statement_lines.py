@@ -23,6 +23,7 @@ KINDS = OPENING, INCOME, EXPENSE, CLOSING = "opening", "income", "expense", "clo
 SIDES = (INCOME, EXPENSE)
 ACCOUNT = lazy_regex("现金|银行|存款|信用社")
 OUTLINE = lazy_regex(r"^(?:[(（]?[一二三四五六七八九十\d]+(?:\.\d+)*[、.．)）\s]+)?(?:[加减][:：])?")
+_THIS_PERIOD = lazy_regex("^(?:[本当全]|第?[一二三四])?[月期季年]度?")
 
 
 @dataclass(eq=False)
@@ -48,7 +49,8 @@ def kind_named(text: str, schema: TableSchema, month: int | None = None) -> str 
     A balance that may be either is "balance".
     """
     words = without_brackets(text)[0]
-    if listed := listed_word(words, schema.field_named(schema.name_of("kind") or "")):
+    kinds = schema.field_named(schema.name_of("kind") or "")
+    if listed := listed_word(words, kinds) or listed_word(_THIS_PERIOD.sub("", words), kinds):
         return dict(zip(schema.rows.statement, KINDS, strict=True)).get(listed)
     if not words or names_only_a_sum(words) or caption_side([text_cell(words)]):
         role = proposed_role(words, month)
@@ -67,4 +69,4 @@ def side_named(text: str, schema: TableSchema) -> str:
 
 def rank_of(numeral: str) -> str:
     """Return the form of a row's number and indent: (一) of (三), 1. of 12."""
-    return re.sub(r"\d+", "1", re.sub("[一二三四五六七八九十]+", "一", numeral))
+    return re.sub(r"\d+", "1", re.sub("[一二三四五六七八九十]+", "一", numeral.rstrip("加减:：")))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
-from itertools import takewhile
+from itertools import accumulate, takewhile
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.row_words import Role, proposed_role
@@ -32,6 +32,7 @@ _MONEY_HELD = lazy_regex("(?i)余额|[末底存转]|closing")
 def settle_lines(lines: Sequence[Line], schema: TableSchema) -> tuple[dict[str, list[Line]], list[Fault]]:
     """Return by kind the lines of one entity that are records, with at most one sum, and what is wrong."""
     _give_sides(lines, schema)
+    _split_by_result(lines)
     kinds = {kind: [one for one in lines if one.kind == kind] for kind in KINDS}
     if all(one.amount <= 0 for one in kinds[EXPENSE]):
         for one in kinds[EXPENSE]:
@@ -94,6 +95,18 @@ def _give_sides(lines: Sequence[Line], schema: TableSchema) -> None:
             one.kind = SIDES[one.amount < 0] if is_signed else side_named(one.label, schema)
 
 
+def _split_by_result(lines: Sequence[Line]) -> None:
+    """Give the remaining lines their sides, if income first and expense after it leaves the stated result."""
+    entries = [one for one in lines if not (one.is_sum or one.is_part) and one.kind in ("", *SIDES)]
+    opening, closing = ([one for one in lines if one.kind == kind] for kind in (OPENING, CLOSING))
+    income = (_added(entries) + _total(closing) - _total(opening)) / 2
+    cuts = list(accumulate((one.amount for one in entries), initial=ZERO))
+    if closing and income in cuts:
+        cut = cuts.index(income)
+        for at, one in enumerate(entries):
+            one.kind = one.kind or SIDES[at >= cut]
+
+
 def _mark_parts(lines: Sequence[Line]) -> None:
     """Mark the lines that break down the one above them; those that make up a total are its entries."""
     for at, one in enumerate(lines):
@@ -106,8 +119,9 @@ def _mark_parts(lines: Sequence[Line]) -> None:
         whole = next((run for run in runs if sum(line.amount for line in run) == one.amount), [])
         for line in whole:
             line.is_part = not one.is_sum
-        for line in deeper if not one.is_sum and all(line.rank for line in deeper) else ():
-            line.is_part = bool(one.rank) or line.is_part
+        if one.rank and not one.is_sum and not any(one.rank.startswith(line.rank) for line in deeper):
+            for line in deeper:
+                line.is_part = True
 
 
 def _doubts(lines: Sequence[Line], results: Iterable[Decimal]) -> Iterator[Fault]:
