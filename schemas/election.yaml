@@ -11,7 +11,7 @@ fields:
   - {name: 选民名单公布日, type: date, example: "2026-03-20"}
   - {name: 联审日, type: date, example: "2026-04-08"}
   - {name: 候选人公布日, type: date, example: "2026-04-10", role: listed}
-  - {name: 选举日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
+  - {name: 选举日, type: date, example: "2026-04-18", role: date, fillers: [选举, 补选, 投票, election, voting, polling, vote, of], constraints: {required: true}}
   - {name: 结果公布日, type: date, example: "2026-04-18", role: told}
   - {name: 移交日, type: date, example: "2026-04-24"}
   - {name: 任期, type: string, example: 2026 年 4 月至 2031 年 4 月}
@@ -26,11 +26,11 @@ fields:
   - {name: 届次, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 选举事项, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 投票方式, type: string, optional: true, constraints: {maxLength: 200}}
-  - {name: 地点, type: string, optional: true, constraints: {maxLength: 200}}
+  - {name: 地点, type: string, optional: true, fillers: [选举, 投票, 会议, polling, voting], constraints: {maxLength: 200}}
   - {name: 监票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 计票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 唱票人, type: string, optional: true, constraints: {maxLength: 200}}
-  - {name: 当选人, type: string, role: outcome, optional: true, constraints: {maxLength: 200}}
+  - {name: 当选人, type: string, role: outcome, optional: true, fillers: [名单, 人员, 者, 最终, 正式, 新一届, 村, 村委会, 主任, 副主任, 委员, 成员, 同志, 为, 和, 票, and, as, list, candidates, chair, director, deputy, member, members], constraints: {maxLength: 200}}
   - {name: 公示期, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 公布单位, type: string, optional: true, constraints: {maxLength: 200}}
 parts:
@@ -39,8 +39,8 @@ parts:
     fields:
       - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 投票日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
-      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记], constraints: {minimum: "0"}}
-      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], constraints: {minimum: "0"}}
+      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记, 应参选, 应参加, 应参加投票, 有选举权], fillers: [全村, 本村, 共有, 登记, 选民, 代表, 总, 人, 数, total, number of, no of, num, count, voters], constraints: {minimum: "0"}}
+      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], fillers: [实际, 本次, 选民, 村民, 代表, 总, 人, 数, total, number of, no of, num, count, voter, voters, who, actual], constraints: {minimum: "0"}}
       - {name: 委托投票, type: integer, unit: 人, example: "35", role: proxies, constraints: {minimum: "0"}}
       - {name: 本人投票, type: integer, unit: 人, example: "667", role: self, constraints: {minimum: "0"}}
       - {name: 中心会场, type: integer, unit: 人, example: "430", role: centre, constraints: {minimum: "0"}}
@@ -50,11 +50,11 @@ parts:
       - {name: 一人最多受托, type: integer, unit: 人, example: "3", role: most_held, constraints: {minimum: "0"}}
       - {name: 候选人受托, type: string, example: 否, constraints: {enum: [是, 否]}}
       - {name: 参选率, type: number, unit: "%", example: "86.45", constraints: {minimum: "0", maximum: "100"}}
-      - {name: 发出选票, type: integer, unit: 张, example: "702", role: issued, aliases: [发出], constraints: {minimum: "0"}}
-      - {name: 收回选票, type: integer, unit: 张, example: "700", role: returned, aliases: [收回], constraints: {minimum: "0"}}
-      - {name: 有效票, type: integer, unit: 张, example: "688", role: valid, aliases: [有效选票], constraints: {minimum: "0"}}
-      - {name: 废票, type: integer, unit: 张, example: "12", role: invalid, aliases: [无效票, 无效选票, 作废票], constraints: {minimum: "0"}}
-      - {name: 弃权票, type: integer, unit: 张, example: "0", role: abstained, optional: true, aliases: [弃权, 弃权选票], constraints: {minimum: "0"}}
+      - {name: 发出选票, type: integer, unit: 张, example: "702", role: issued, aliases: [发出], fillers: [共, 选票, 票, 总, 张, 数, total, number of, no of, num, count, ballots, votes], constraints: {minimum: "0"}}
+      - {name: 收回选票, type: integer, unit: 张, example: "700", role: returned, aliases: [收回], fillers: [共, 选票, 票, 总, 张, 数, total, number of, no of, num, count, ballots, votes], constraints: {minimum: "0"}}
+      - {name: 有效票, type: integer, unit: 张, example: "688", role: valid, aliases: [有效选票], fillers: [共, 选票, 票, 总, 张, 数, total, number of, no of, num, count, ballots, votes], constraints: {minimum: "0"}}
+      - {name: 废票, type: integer, unit: 张, example: "12", role: invalid, aliases: [无效票, 无效选票, 作废票], fillers: [共, 选票, 票, 总, 张, 数, total, number of, no of, num, count, ballots, votes], constraints: {minimum: "0"}}
+      - {name: 弃权票, type: integer, unit: 张, example: "0", role: abstained, optional: true, aliases: [弃权, 弃权选票], fillers: [共, 选票, 票, 总, 张, 数, total, number of, no of, num, count, ballots, votes], constraints: {minimum: "0"}}
     primaryKey: [轮次]
     short:
       ask: [登记选民, 参加投票]
@@ -62,14 +62,14 @@ parts:
         轮次: [round]
         投票日: [日期, 选举日, 选举日期, 选举时间, 投票日期, date, election_date, election_day]
         登记选民: [登记选民数, 登记选民人数, 选民人数, 选民数, 选民, 应到, 应到人数, 应到选民, 应到代表, 应参选人数, registered, registered_voters, voters_registered, eligible, eligible_voters, electorate, total_voters]
-        参加投票: [参加投票人数, 参加投票数, 投票人数, 实际投票人数, 参选人数, 实到, 实到人数, 实到选民, 实到代表, voted, turnout, voter_turnout, voters_voted, votes_cast, ballots_cast, participants, voters_present]
+        参加投票: [投票人数, 实到, voted, turnout, votes_cast, ballots_cast, participants, voters_present, 到会, 参会, 参与投票, 投票选民]
         委托投票: [proxy_votes, proxies]
         参选率: [投票率, turnout, voter_turnout, turnout_rate, turnout_percent]
-        发出选票: [发出选票数, 发出票数, 发放选票, issued, ballots_issued]
-        收回选票: [收回选票数, 收回票数, returned, ballots_returned]
-        有效票: [有效票数, valid, valid_votes, valid_ballots]
-        废票: [废票数, 无效票数, invalid, invalid_votes, invalid_ballots, spoiled, spoilt, spoiled_ballots, spoilt_ballots]
-        弃权票: [弃权票数, abstentions, blank, blank_ballots]
+        发出选票: [issued, 发放, distributed]
+        收回选票: [returned, 回收, collected]
+        有效票: [valid, 有效]
+        废票: [invalid, spoiled, spoilt, 无效, rejected]
+        弃权票: [abstentions, blank]
       defaults: {轮次: 首次投票}
       in_head: true
       from_head: {投票日: 选举日}
@@ -93,29 +93,29 @@ parts:
     title: 候选人得票
     fields:
       - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
-      - {name: 职务, type: string, example: 主任, role: post, constraints: {required: true}}
-      - {name: 姓名, type: string, example: 甲某某, role: candidate, aliases: [候选人, 候选人姓名], constraints: {required: true, maxLength: 60}}
+      - {name: 职务, type: string, example: 主任, role: post, fillers: [竞选, 候选, 参选, 拟任, 当选, 补选, 应选, 名称, sought, contested], constraints: {required: true}}
+      - {name: 姓名, type: string, example: 甲某某, role: candidate, aliases: [候选人, 候选人姓名], fillers: [候选人, 正式, candidate, full, of], constraints: {required: true, maxLength: 60}}
       - {name: 性别, type: string, example: 女, role: sex, spellings: {男: [male, m], 女: [female, f]}, constraints: {enum: [男, 女]}}
       - {name: 提名, type: string, example: 正式候选人, role: nominated, constraints: {enum: [正式候选人, 另选人]}}
       - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
-      - {name: 得票, type: integer, unit: 票, example: "421", role: votes, aliases: [得票数, 票数, 赞成票], constraints: {required: true, minimum: "0"}}
-      - {name: 反对, type: integer, unit: 票, example: "120", role: against, aliases: [反对票], constraints: {minimum: "0"}}
+      - {name: 得票, type: integer, unit: 票, example: "421", role: votes, aliases: [得票数, 票数, 赞成票], fillers: [合计, 共计, 总计, 总, 最终, 实际, 所, 获, 票, 数, total, number of, no of, num, count, votes, received, won, obtained], constraints: {required: true, minimum: "0"}}
+      - {name: 反对, type: integer, unit: 票, example: "120", role: against, aliases: [反对票], fillers: [票, 数, total, number of, no of, num, count, votes], constraints: {minimum: "0"}}
       - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, aliases: [弃权票], constraints: {minimum: "0"}}
-      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], spellings: {当选: [是, 已当选, √, ✓, 连任, 当选主任, 当选副主任, 当选委员, elected, re-elected, won, win, winner, "yes", "y", "true"], 未当选: [否, 落选, 不当选, 未选上, 未过半, 未过半数, ×, not elected, unelected, lost, defeated, "no", "n", "false"], 进入另行选举: [进入第二轮, 进入下一轮, runoff]}, constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
+      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], spellings: {当选: [是, 已当选, √, ✓, ✔, ✅, ☑, 连任, 当选主任, 当选副主任, 当选委员, elected, re-elected, won, win, winner, "yes", "y", "true"], 未当选: [否, 落选, 不当选, 未选上, 未过半, 未过半数, ×, ✗, ✘, not elected, unelected, lost, defeated, "no", "n", "false"], 进入另行选举: [进入第二轮, 进入下一轮, runoff]}, fillers: [是否, 与否, 选举, 投票, 表决, 最终, 情况, 状态, 标记, is, election, final, "?"], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
       - {name: 备注, type: string, optional: true, constraints: {maxLength: 200}}
     primaryKey: [轮次, 职务, 姓名]
-    unshown: [序号, 编号, 名次, 排名, 得票率, 年龄, 政治面貌, 文化程度, 学历, 民族, 组, 组别, "no", number, id, rank, percent, percentage, share, vote_share, age, group]
+    unshown: [序号, 编号, 名次, 排名, 得票率, 得票比例, 年龄, 政治面貌, 文化程度, 学历, 民族, 组, 组别, "no", number, id, rank, percent, percentage, share, vote_share, age, group]
     short:
       ask: [姓名, 职务, 得票, 结果]
       keys:
         轮次: [round]
-        职务: [职位, 岗位, 竞选职务, 竞选职位, 候选职务, 参选职务, 拟任职务, 当选职务, position, post, office, role]
-        姓名: [名字, name, candidate, candidate_name]
+        职务: [职位, 岗位, position, post, office, role, running_for]
+        姓名: [名字, name, candidate, 被选举人, 参选人姓名, nominee]
         性别: [sex, gender]
-        得票: [赞成, 赞成票数, 所得票数, votes, vote_count, votes_received, votes_for]
-        反对: [反对票数, against, votes_against]
+        得票: [赞成, votes, vote_count, 同意, 赞同, for, yes_votes, in_favour, in_favor]
+        反对: [against, 不同意, 不赞成, no_votes]
         弃权: [abstain, abstained]
-        结果: [当选, 当选与否, 备注, result, outcome, status, elected, won, winner]
+        结果: [当选, 备注, result, outcome, status, elected, won, winner]
         备注: [说明, note, notes, remark, remarks]
       may_lack: [职务, 结果, 备注]
       defaults: {轮次: 首次投票}
@@ -183,7 +183,7 @@ short:
     选举事项: [类型, 选举类型, type, kind, election_type]
     选举方式: [方式, method]
     投票方式: [选举方式, 方式, method, voting_method]
-    选举日: [日期, 时间, 选举日期, 选举时间, 投票日, 投票日期, date, election_date, election_day, held_on]
+    选举日: [日期, 时间, 投票日, date, held_on, day]
     结果公布日: [公布日期, 公告日期, 公示日期, announced, announced_on]
     应选总数: [应选, 应选名额, 应选人数, 名额, seats]
     任期: [term, term_of_office]
@@ -193,11 +193,11 @@ short:
     主持: [主持人, 选举委员会, presided_by, organiser, organizer]
     说明: [备注, 注, note, notes, remarks, description]
     届次: [届别, 届]
-    地点: [选举地点, 投票地点, 会场, place, location, venue, polling_place]
+    地点: [会场, place, location, venue]
     监票人: [监票, 监票员, 总监票人, scrutineer, scrutineers, observers, monitors, supervisors]
     计票人: [计票, 计票员, tellers, counters, counted_by]
     唱票人: [唱票, 唱票员]
-    当选人: [当选, 当选人员, 当选名单, winner, winners, elected]
+    当选人: [当选, winner, winners, elected]
     公布单位: [发布, 发布单位, 落款, 单位, issued_by, certified_by]
     投票: [投票情况, 选票, 轮次, rounds, turnout, voters, ballots]
     职数: [应选, 应选名额, 应选人数, 应选职数, 名额, seats]

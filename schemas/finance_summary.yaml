@@ -15,8 +15,8 @@ fields:
       支出: [支, 费用, 费用合计, expense, expenses, expenditure, expenditures, spending, payments]
       本期结余: [收支结余, 本期收支结余, 收支差额, 收支相抵, 净收入, 净收益, 本期收益, 本年收益, 累计结余, closing]
     constraints: {required: true, enum: [上期结余, 收入, 支出, 本期结余]}
-  - {name: 项目, type: string, example: 发包收入, role: lead, aliases: [项目名称, 收支项目, 收入项目, 支出项目, 科目, 科目名称, 会计科目, 收入科目, 支出科目, 收入类别, 支出类别, 收入来源, 支出用途, 名称, 明细, 月份, item, line item, category, month, income item, expense item, income category, expense category], constraints: {required: true, maxLength: 40}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "18000.00", role: amount, aliases: ["金额(元)", 合计, 合计金额, 发生额, 实际数, 实际金额, 决算数, 本期数, 本期金额, 本期发生额, 本月数, 本月金额, 本月发生额, 本季数, 本季金额, 本季度, 本季度数, 本季度金额, 本年数, 本年金额, 收入, 支出, 收入金额, 支出金额, 本期收入, 本期支出, 收入合计, 支出合计, 期初余额, 期末余额, 上期结余, 本期结余, 余额, 结余, amount, actual, income, revenue, expense, expenses, expenditure], derived: true, constraints: {required: true}}
+  - {name: 项目, type: string, example: 发包收入, role: lead, aliases: [科目, 会计科目, 收入类别, 支出类别, 收入来源, 支出用途, 名称, 明细, 月份, item, line item, category, month], fillers: [收支, 收入, 支出, 名称, 内容, income, expense, name], constraints: {required: true, maxLength: 40}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "18000.00", role: amount, aliases: ["金额(元)", 合计, 发生额, 实际数, 决算数, 本季度, 收入, 支出, 期初余额, 期末余额, 上期结余, 余额, 结余, amount, actual, income, revenue, expense, expenses, expenditure, 本期, 本月, 本季, 本年, 发生数, 数额], derived: true, fillers: [本期, 本月, 本季, 本季度, 本年, 本年度, 实际, 发生, 合计, 金额, 数, total, amount, actual, this period], constraints: {required: true}}
   - {name: 说明, type: string, aliases: [备注, note, notes, remark, remarks, description], constraints: {maxLength: 100}}
 unshown: [期间, 季度, 笔数, 占比, 比例, 预算, 预算数, 预算金额, period, quarter, budget]
 glossary:
@@ -32,6 +32,8 @@ glossary:
   本期结余: [net, net income, net balance, surplus, net surplus]
   收入合计: [total income, income total, total revenue, total receipts]
   支出合计: [total expense, total expenses, expense total, total expenditure, total spending, total payments]
+  本月金额: [this month]
+  本季金额: [this quarter]
   本年累计: [year to date, ytd]
 primaryKey: [行次]
 disclosure:

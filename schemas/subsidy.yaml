@@ -4,11 +4,11 @@ description: 按户或按人发放的补贴：数量、标准和金额
 fields:
   - {name: 编号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
   - {name: 组, type: string, example: 一组, role: group, aliases: [组别, 村民小组, 社, 小组, 所在组, 所属组, 组名, 村组, 队, 生产队, 组(社), 村小组, group, village group, villager group, team]}
-  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者, name, full name, household, household head, head of household, householder, recipient, recipient name, beneficiary, farmer, farmer name], constraints: {required: true, maxLength: 60}}
+  - {name: 户主, type: string, example: 田某甲, role: person, aliases: [户主姓名, 姓名, 农户姓名, 农户, 领取人, 补贴对象, 享受人, 受益人, 领款人姓名, 户名, 农户名称, 承包方代表, 老人姓名, 发放对象, 对象姓名, 购机者姓名, 购机者, name, full name, household, household head, head of household, householder, recipient, recipient name, beneficiary, farmer, farmer name, 养殖户, 种植户], fillers: [姓名, 名称, name, of], constraints: {required: true, maxLength: 60}}
   - {name: 数量, type: number, step: "0.01", finer: true, example: "5.20", role: quantity, aliases: [补贴面积, "面积(亩)", 面积, 确权面积, 种植面积, 承包面积, 实际补贴面积, 核定面积, 申报面积, 实种面积, 播种面积, 耕地面积, 面积亩数, 亩数, 月数, 人数, 发放月数, 补贴数量, 补贴人数, 计补面积, 购买数量, quantity, qty], constraints: {minimum: "0"}}
   - {name: 单位, type: string, example: 亩, role: measure, aliases: [unit], spellings: {亩: [mu], 人: [person, persons], 户: [household, households], 月: [month, months], 台: [machine, machines], 头: [head]}, constraints: {enum: [亩, 人, 户, 月, 次, 台, 头, 株, 袋, 份, 个]}}
-  - {name: 标准, type: number, unit: 元, step: "0.01", finer: true, example: "110.00", role: standard, aliases: [补贴标准, 补助标准, 发放标准, 每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额, rate, standard, unit rate, subsidy rate], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 本期补贴, 本年补贴, 金额合计, 总补贴额, amount, total, total amount, amount paid, subsidy amount, payment], constraints: {required: true, minimum: "0"}}
+  - {name: 标准, type: number, unit: 元, step: "0.01", finer: true, example: "110.00", role: standard, aliases: [每亩标准, 月标准, 单价, 标准金额, 每亩补贴, 人均标准, 单台补贴额, rate, standard], fillers: [补贴, 补助, 奖补, 津贴, 发放, subsidy, unit], constraints: {minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "572.00", role: amount, aliases: ["金额(元)", 补贴金额, 发放金额, 实发金额, 补助金额, 应发金额, 实发, 合计金额, 补贴资金, 补贴额, 发放数, 发放额, 申请金额, 本期补贴, 本年补贴, 金额合计, 总补贴额, amount, total, total amount, amount paid, subsidy amount, payment, 补助资金, 奖补资金], fillers: [补贴, 补助, 奖补, 津贴, 发放, 兑付, 实际, 实发, 打卡, 合计, 总, 本期, total, subsidy, grant, paid, received], constraints: {required: true, minimum: "0"}}
   - {name: 备注, type: string, aliases: [note, notes, remark, remarks, comment, comments], constraints: {maxLength: 200}}
 primaryKey: [编号]
 # 整格是右边的英文时，照左边的词来读。

@@ -10,7 +10,7 @@ fields:
   - {name: 数量, type: integer, example: "3", role: quantity, description: 发了几个月或几次, aliases: [月数, quantity, qty], constraints: {minimum: "1"}}
   - {name: 单位, type: string, example: 月, role: measure, aliases: [unit], spellings: {月: [month, months]}, constraints: {enum: [月, 次]}}
   - {name: 标准, type: number, unit: 元, step: "0.01", example: "420.00", role: standard, description: 这一户一个月或一次的钱；乘以数量就是金额, aliases: [月标准, 月保障金额, 月发放标准, 保障标准, 救助标准, 月保障金, 月保障金(元), 月发放金额, 月补助金额, 月救助金额, 月低保金, 月金额, rate, standard, unit rate, subsidy rate], constraints: {minimum: "0"}}
-  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金, 补贴金额, 补助金额, 低保金, amount, total, total amount, amount paid, subsidy amount, payment], constraints: {required: true, minimum: "0"}}
+  - {name: 金额, type: number, unit: 元, step: "0.01", example: "1260.00", role: amount, aliases: [金额(元), 发放金额, 救助金额, 救助金, 救助资金, 补贴金额, 补助金额, 低保金, amount, total, total amount, amount paid, subsidy amount, payment], fillers: [发放, 实发, 实际, 合计, total, paid, received], constraints: {required: true, minimum: "0"}}
   - {name: 起始年月, type: string, example: "2025-04", constraints: {pattern: "[0-9]{4}-[01][0-9]"}}
 primaryKey: [编号]
 # 整格是右边的英文时，照左边的词来读。

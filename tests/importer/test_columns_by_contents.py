@@ -25,6 +25,7 @@ from tests.support.importer.outcomes import put, told
         "姓名,金额,户主,补贴金额;田某甲,550,李某乙,330",
         "姓名,家庭人口,金额;田某甲,4,550;李某乙,2,330",
         "姓名,上季金额,金额;田某甲,400,550;李某乙,200,330",
+        "业主,存栏,标准,到手;冯满仓,5,110,550;董小军,3,110,330",
         "姓名,高龄津贴金额;田某甲,550;李某乙,330",
         "姓名,每月津贴,月数,金额;田某甲,275,2,550;李某乙,110,3,330",
     ],
@@ -52,6 +53,13 @@ def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
 )
 def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked: str):
     assert stops(imported(LIST, sheet)) == [asked]
+
+
+def test_a_heading_that_may_be_a_name_is_answered_by_its_letter():
+    sheet = "帮手,业主,金额;曹春花,冯满仓,550;袁保田,董小军,330"
+
+    assert "B2:sheet-heading-unknown" in stops(imported(LIST, sheet))
+    assert column(imported(LIST, sheet, (), B列="户主"), "户主") == ["冯满仓", "董小军"]
 
 
 @pytest.mark.parametrize("answer", [{"发放金额": "金额"}, {"应发金额": ""}])
@@ -226,8 +234,8 @@ def test_a_form_that_its_title_names_is_asked_about_its_unknown_headings():
     sheet = "序号,养殖户,存栏,这次给;1,田某甲,5,550"
     title = "石桥村2026年第四季度能繁母猪补贴公示"
 
-    assert "B2:sheet-heading-unknown" in stops(imported(title, sheet))
-    assert column(imported(title, sheet, 养殖户="户主", 这次给="金额"), "金额") == ["550.00"]
+    assert "D2:sheet-heading-unknown" in stops(imported(title, sheet))
+    assert column(imported(title, sheet, 这次给="金额"), "金额") == ["550.00"]
 
 
 def test_two_lists_side_by_side_are_split_although_their_headings_differ():

@@ -13,6 +13,7 @@ from tests.support.counties import sample_config
 
 TALLY = "姓名,职务,得票,结果\n甲春,主任,301,当选\n乙夏,主任,180,未当选\n"
 PAIR = "[{姓名: 甲春, 得票: 301, 结果: 当选}, {姓名: 乙夏, 得票: 180, 结果: 落选}]"
+UNMARKED = "[{姓名: 甲春, 总得票数: 301}, {姓名: 乙夏, No. of votes: 180}]"
 ENGLISH = "[{Name: 甲春, votes: 301, elected: true}, {name: 乙夏, votes: 180, result: Not elected}]"
 
 
@@ -33,6 +34,10 @@ def read(name: str, suffix: str, text: str):
         ("csv", "参加投票,500\n姓名,得票,备注\n主任\n甲春,301,当选\n乙夏,180,落选\n,选举委员会,2月8日\n"),
         ("yaml", f"election: {{voted: 500, positions: [{{title: 主任, candidates: {ENGLISH}}}]}}"),
         ("yaml", f"参加投票: 500\n主任: {PAIR}"),
+        ("yaml", f"实际参加投票人数: 500\n主任候选人: {UNMARKED}\n当选名单: {{主任: 甲春}}"),
+        ("yaml", f"参加投票: 500\n主任: {{当选: 甲春, 候选人: {UNMARKED}}}"),
+        ("csv", "实到,500\n姓名,职务,同意\n甲春,主任,301\n乙夏,主任,180\n当选人,主任,甲春"),
+        ("csv", "实到,500\n姓名,职务,会场,流动票箱,合计,备注\n甲春,主任,300,1,301,当选\n乙夏,主任,171,9,180"),
         ("yaml", f"votes_cast: 500\nturnout: 83%\nposition: 主任\ncandidates: {ENGLISH}"),
         ("yaml", f"rounds: [{{round: 1, voted: 500, offices: [{{name: 主任, candidates: {ENGLISH}}}]}}]"),
     ],
@@ -52,6 +57,10 @@ def test_a_tally_has_one_reading_in_any_layout(suffix: str, text: str):
     ("suffix", "text", "code"),
     [
         ("csv", TALLY.replace("得票", "得漂"), "key-unknown"),
+        ("csv", TALLY.replace("得票", "上届得票"), "key-absent"),
+        ("csv", "姓名,得票,合计得票\n甲春,200,301\n", "yaml-duplicate-key"),
+        ("csv", f"{TALLY}当选人：乙夏\n", "winner-unmatched"),
+        ("yaml", f"候选人: {UNMARKED}\n当选人: 甲春生", "winner-unmatched"),
         ("csv", TALLY.replace("结果", "结杲"), "key-unknown"),
         ("csv", TALLY.replace("301", "1,301"), "row-cells"),
         ("csv", TALLY.replace("301", ""), "cell-required"),
@@ -72,7 +81,7 @@ def test_a_slip_is_one_finding(suffix: str, text: str, code: str):
 def test_only_the_record_names_a_winner(named: str, outcome: str | None):
     parts = read("election", "yaml", f"当选人: {named}\n候选人: {{甲春: 301, 乙夏: 180}}")[1]
 
-    assert parts["候选人"].keys(("得票", "结果")) == [(301, outcome), (180, None)]
+    assert parts["候选人"].keys(("得票", "结果")) == [(301, outcome), (180, outcome and "未当选")]
 
 
 CHAPTERS = ["总则|第一条|守约。", "卫生|第二条|不得：|（一）烧荒；|（二）倒土。", "第三条|拴狗。"]

@@ -62,6 +62,8 @@ class Field:
     default: str = ""
     # Other words for the allowed values, each with the value that it stands for.
     spellings: tuple[tuple[str, str], ...] = ()
+    # Words that a heading or key may have around a name of the field, and still mean it.
+    fillers: tuple[str, ...] = ()
     # A number is written to its ``step``, but may have more decimals.
     may_be_finer: bool = False
     words: tuple[str, ...] = ()

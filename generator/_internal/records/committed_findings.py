@@ -38,6 +38,8 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
             missing = {reading.plan.numbered.name: None, **missing}
         if any(finding.code in _HEADING_CODES for finding in own):
             found += own
+        elif lacking := [finding for finding in own if finding.code == "header-missing"]:
+            found.append(lacking[0])
         elif missing:
             place = replace(place, column=next(iter(missing)))
             found += [Finding.of("header-missing", place, column="、".join(missing)), *own]

@@ -18,12 +18,13 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.table import Table
 from generator._internal.records.csv_file import decode_csv
-from generator._internal.records.document_keys import keys_of, main_list
+from generator._internal.records.document_keys import main_list
 from generator._internal.records.stored_files import format_of
 from generator._internal.records.table_reader import TableReader
 
 # Message arguments of a YAML problem that hold our own wording, never the file's content.
 _TRANSLATED_ARGUMENTS = ("what", "count", "character", "columns")
+_UNSTATED = ("cell-required", "key-absent")
 
 
 def read_document(
@@ -49,6 +50,7 @@ def read_document(
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings:
             return table, tables, findings
+    from generator._internal.formats.cells.compounds import keys_of
     from generator._internal.records.full_form import full_form
 
     keys.update(*(keys_of(field, one) for one in (head.schema, *schemas.values()) for field in one.fields))
@@ -104,7 +106,7 @@ def _may_be_full(value: object, parts: Mapping[str, TableSchema]) -> bool:
     """Return whether a document leaves no list or cell to be filled in by its short form."""
     for name, schema in parts.items():
         rows = value.get(name, []) if isinstance(value, dict) else None
-        filled = (*schema.short.defaults, *schema.short.from_head)
+        filled = (*schema.short.defaults, *schema.short.from_head, *filter(None, [schema.name_of("outcome")]))
         if not isinstance(rows, list) or (schema.short.implied_by and not rows):
             return False
         if not all(isinstance(row, dict) and all(map(row.get, filled)) for row in rows):
@@ -166,7 +168,10 @@ def _without_unstated(
     if findings and (document.value.get(main_list(parts)) or excused):
         # A key that is written and left empty is still asked for.
         excused.update(name for name in head.short.may_lack if (name,) not in document.lines)
-    return [one for one in findings if one.code != "cell-required" or one.place.column not in excused]
+    findings = [x for x in findings if x.code not in _UNSTATED or x.place.column not in excused]
+    # A key that was not understood may be the absent one.
+    is_absent = any(one.code == "key-absent" for one in findings)
+    return [one for one in findings if not is_absent or one.code != "extra-unshown"]
 
 
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:
@@ -240,10 +245,13 @@ def _read_part(
     indexes = {line: index for index, line in enumerate(lines)} if cell_findings else {}
     for one in _unreported(cell_findings, findings):
         column = one.place.column or ""
-        if (
-            column not in may_lack
-            or (name, indexes.get(one.place.line or 0, 0), column) in document.lines
-            or one.code != "cell-required"
-        ):
+        is_written = (name, indexes.get(one.place.line or 0, 0), column) in document.lines
+        if is_written or one.code != "cell-required":
             findings.append(one)
+        elif column not in may_lack:
+            absent = Finding.of("key-absent", Place(file, lines[0], column), part=name, key=column)
+            if len(rows) == 1 or any(column in row for row in rows):
+                findings.append(one)
+            elif absent not in findings:
+                findings.append(absent)
     return table

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 from generator._internal.formats.cells.normalise_label import folded, listed_word
@@ -19,15 +18,12 @@ class Row(NamedTuple):
     line: int
 
 
-def keys_of(field: Field, schema: TableSchema) -> tuple[str, ...]:
-    """Return the keys that stand for a field."""
-    return (field.name, *field.aliases, *schema.short.keys.get(field.name, ()))
-
-
 def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None:
     """Return the field of a key, or None. Among several, the word or unit of ``value`` decides."""
-    word, text = folded(key), str(value)
-    named = [f for f in schema.fields if word.removesuffix(f"({f.unit})") in _folded(keys_of(f, schema))]
+    # A document in its full form never needs this.
+    from generator._internal.formats.cells.compounds import fields_meant
+
+    named, text = fields_meant(key, schema), str(value)
 
     def rank(field: Field) -> tuple[bool, ...]:
         is_listed = bool(listed_word(text, field))
@@ -39,11 +35,6 @@ def field_for(key: str, schema: TableSchema, value: object = "") -> Field | None
         )
 
     return min(named, key=rank) if named[1:] else next(iter(named), None)
-
-
-@lru_cache(maxsize=1_024)
-def _folded(keys: tuple[str, ...]) -> frozenset[str]:
-    return frozenset(map(folded, keys))
 
 
 def role_for(key: str, schema: TableSchema) -> str | None:
@@ -67,6 +58,11 @@ def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, sche
     row = Row({}, {}, line)
     for key, value in written.items():
         field = field_for(key, schema, value)
+        if field and field.role == "outcome" and field.is_optional:
+            # The winners may stand under a key for each post.
+            row.cells[field.name] = "、".join(filter(None, leaves([row.cells.get(field.name, ""), value])))
+            row.lines[field.name] = lines.get(key, line)
+            continue
         if field and field.name != key and (field.name in row.cells or written.get(field.name)):
             field = None
         name = field.name if field else key

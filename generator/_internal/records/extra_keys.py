@@ -8,10 +8,11 @@ from typing import Any
 
 from generator._internal.config.yaml_causes import CHINESE_COLON
 from generator._internal.config.yaml_result import YamlText
+from generator._internal.formats.cells.compounds import keys_of
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.document_keys import field_for, keys_of, leaves, main_list
+from generator._internal.records.document_keys import field_for, leaves, main_list
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.columns.extra_columns import Extra, extra_findings
 

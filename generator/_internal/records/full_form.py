@@ -5,10 +5,10 @@ What has no single reading stays as it was written, for the reader to report.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from itertools import combinations, product
 from typing import Any
 
 from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
@@ -16,10 +16,10 @@ from generator._internal.formats.cells.article_numbers import is_article
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, main_list, names_list, role_for, row_of
-from generator._internal.records.list_entries import ListEntries, ShapeError, caption_cell, holds_votes
+from generator._internal.records.list_entries import COUNT, ListEntries, ShapeError, caption_cell, holds_votes
 from generator._internal.records.typed_articles import number_articles, take_chapters
+from generator._internal.records.winners import mark_results
 
-_ELECTED = "当选"
 _Parts = Mapping[str, TableSchema]
 _Lists = dict[str, list[Row]]
 
@@ -37,6 +37,8 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
             rows = _take_list(rest, name, entries, head, parts)
             take_chapters([row.cells for row in rows if row.cells], parts[name])
             lists[name] = [row for row in rows if row.cells]
+        if entries.winners:
+            rest.setdefault(head.name_of("outcome"), entries.winners)
         doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
     top = _head(rest, document, head, parts)
     unwritten = [name for name, rows in lists.items() if not rows]
@@ -47,8 +49,9 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
         for row in lists.get(parts[name].short.implied_by, ()):
             _row_about(row, lists[name], parts[name])
     if lists.get(main) and parts[main].name_of("votes"):
+        _drop_part_counts(lists[main], parts[main])
         doubts += _spread(top, lists, head, parts)
-        _mark_winners(top.cells.get(head.name_of("outcome") or "", ""), lists[main], parts[main])
+        doubts += mark_results(top, lists[main], head, parts[main])
     lists = {name: lists[name] for name in parts if lists.get(name)}
     for name, rows in lists.items():
         _share_with_head(rows, parts[name], top)
@@ -166,13 +169,15 @@ def _spread(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterat
             yield YamlProblem("value-varies", line, {"key": name})
 
 
-def _mark_winners(named: str, rows: list[Row], schema: TableSchema) -> None:
-    """Mark those whom the head names as elected, if each of them is the candidate of exactly one row."""
-    names = [row.cells.get(schema.name_of("candidate") or "") for row in rows]
-    winners = re.split("[、，,] ?", named)
-    if named and (outcome := schema.name_of("outcome")) and all(names.count(name) == 1 for name in winners):
-        for name in winners:
-            rows[names.index(name)].cells.setdefault(outcome, _ELECTED)
+def _drop_part_counts(rows: list[Row], schema: TableSchema) -> None:
+    """Leave off adjacent counts that add up to the votes of every candidate, as those of each ballot box."""
+    counts = [{key: int(x) for key, x in row.cells.items() if COUNT.fullmatch(str(x))} for row in rows]
+    votes = schema.name_of("votes") or ""
+    keys = [key for key in max(counts, key=len) if key != votes and role_for(key, schema) in (None, "votes")]
+    for run in (keys[first : last + 1] for first, last in combinations(range(len(keys)), 2)):
+        if all(sum(one.get(key, 0) for key in run) == one.get(votes) for one in counts):
+            for row, key in product(rows, run):
+                row.cells.pop(key, None)
 
 
 def _share_with_head(rows: list[Row], schema: TableSchema, top: Row) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -14,10 +15,12 @@ from generator._internal.formats.cells.article_numbers import (
     is_article,
     style_of,
 )
+from generator._internal.formats.cells.compounds import keys_of
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, leaves, names_list, role_for, row_of
 
+COUNT = re.compile("[0-9]{1,9}")
 _Path = tuple[str | int, ...]
 # After a Chinese colon, YAML folds the entries below it into the same text.
 _FOLDED_LIST = "： - "
@@ -38,7 +41,10 @@ def caption_cell(caption: str, schema: TableSchema) -> dict[str, str]:
     """Return the cell that a caption gives the rows under it: a word of a closed list, or else their post."""
     closed = (field for field in schema.fields if field.role in ("round", "outcome"))
     words = {field.name: word for field in closed if (word := listed_word(caption, field))}
-    return words or {schema.name_of("post") or "": caption}
+    # 主任候选人 stand for 主任.
+    keys = (re.escape(key) for f in schema.fields if f.role == "candidate" for key in keys_of(f, schema))
+    post = re.sub(f"(?i)(?<=.)[ _]*(?:{'|'.join(keys) or '$'}).*", "", caption)
+    return words or {schema.name_of("post") or "": post}
 
 
 class ListEntries:
@@ -48,6 +54,8 @@ class ListEntries:
         self._document, self._head, self._schema = document, head, schema
         self._chapter, self._text = schema.name_of("chapter") or "", schema.name_of("text") or ""
         self.unfolded: set[int] = set()
+        # What each post says of its winners, which belongs in the head.
+        self.winners: list[Any] = []
 
     def rows(self, at: _Path, value: Any) -> Iterator[Row]:
         """Yield the rows of the list ``value``; raises ShapeError."""
@@ -93,7 +101,10 @@ class ListEntries:
         """Yield the candidates of a post or round, each with what is stated for them all."""
         schema, name = self._schema, self._schema.name_of("candidate") or ""
         groups = [key for key, value in entry.items() if holds_votes(value, schema)]
-        shared = row_of({key: entry[key] for key in entry if key not in groups}, lines, 0, schema)
+        named = [key for key in entry if key not in groups and role_for(key, self._head) == "outcome"]
+        self.winners += (entry[key] for key in named if entry[key])
+        shared = row_of({key: entry[key] for key in entry if key not in groups + named}, lines, 0, schema)
+        shared.cells.pop(schema.name_of("votes") or "", None)  # their total is no candidate's
         titles = [key for key in shared.cells if key == name or role_for(key, self._head) == "lead"]
         given = caption_cell(str(shared.cells.pop(titles[0])), schema) if titles else {}
         for key in groups:

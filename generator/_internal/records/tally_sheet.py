@@ -11,13 +11,12 @@ from generator._internal.formats.cells.article_numbers import BARE
 from generator._internal.formats.csv_text import split_table
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, main_list, role_for, row_of
-from generator._internal.records.list_entries import caption_cell
+from generator._internal.records.list_entries import COUNT, caption_cell
 from generator._internal.records.prose.frame import organisations
 from generator._internal.tables.rows.row_kinds import is_total
 
 # A label ends at its colon, or where a count begins; the next begins after a gap.
 _LABELLED = re.compile(r"([^\d:：]{2,30})(?:[:：]\s*|(?=\d+\s*[人名张票]?。?$))(.*?)。?")
-_COUNT = re.compile("[0-9]{1,9}")
 _NEXT = re.compile(r"(?<![A-Za-z\s，；])[\s，；]+(?=[^\W\d]{2,8}\s*[:：\d])")
 
 
@@ -67,12 +66,17 @@ class _Tally:
         name, votes = row.cells.get(self._name, ""), row.cells.get(self._votes, "")
         roles = {role_for(cell, schema) for cell in filled} - {None}
         is_row = self.headings and filled[1:] and (name or any(map(str.isdecimal, filled)))
+        label, *said = re.split("[:：]", filled[0], maxsplit=1)
         if cells[0].startswith("<<<<<<<"):
             self.problems.append(YamlProblem("row-unmerged", line))
         elif len(roles) > 1 and roles & {"votes", "candidate"} and not any(map(str.isdecimal, filled)):
-            self.headings = cells
+            has_counts = roles & {"votes", "against", "abstained"}
+            self.headings = [self._votes if is_total(cell) and not has_counts else cell for cell in cells]
             twice = (cell for cell in filled if filled.count(cell) > 1)
             self.problems += (YamlProblem("header-duplicate", line, {"column": cell}) for cell in twice)
+        elif role_for(label, self._head) == "outcome" and not votes.isdecimal():
+            named = (self.top.cells.get(label), *said, *filled[1:])
+            self.top.cells[label], self.top.lines[label] = "、".join(filter(None, named)).strip(), line
         elif any(is_total(cell) or cell.lower() == "total" for cell in (name, filled[0])):
             self._check_total(votes, line)
         elif votes and self._is_label(name):
@@ -102,8 +106,7 @@ class _Tally:
     def _check_total(self, stated: str, line: int) -> None:
         """Hold a total against the votes above it: all of them, those of the round, or those of the post."""
         if not all(
-            _COUNT.fullmatch(text)
-            for text in (stated, *(row.cells.get(self._votes, "") for row in self.rows))
+            COUNT.fullmatch(text) for text in (stated, *(row.cells.get(self._votes, "") for row in self.rows))
         ):
             return
         keys, gaps = self._schema.primary_key, []

@@ -11,9 +11,10 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from generator._internal.config.catalogue.schemas import Catalogue
+from generator._internal.formats.cells.compounds import keys_of
 from generator._internal.messages import _
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
-from generator._internal.records.document_keys import keys_of, main_list
+from generator._internal.records.document_keys import main_list
 from generator._internal.scaffold.template_files import template_text
 
 FOLDER, SETTINGS, EXTENSIONS = ".vscode/cunwu", ".vscode/settings.json", ".vscode/extensions.json"
@@ -78,9 +79,14 @@ def _mapping(offered: Sequence[TableSchema], tolerated: Sequence[TableSchema]) -
     properties = {field.name: _value(field) for schema in offered for field in schema.fields}
     others = [key for schema in schemas for field in schema.fields for key in keys_of(field, schema)]
     others += (key for schema in schemas for key in schema.unshown)
+    patterns = [_any_of(key for key in others if key not in properties)]
+    for schema in schemas:
+        for field in (field for field in schema.fields if field.fillers):
+            filler, key = (_any_of(words)[1:-1] for words in (field.fillers, keys_of(field, schema)))
+            patterns.append(f"^({filler}[ _-]?)*{key}([ _-]?{filler})*$")
     return {
         "properties": properties,
-        "patternProperties": {_any_of(key for key in others if key not in properties): {}},
+        "patternProperties": {"|".join(dict.fromkeys(patterns)): {}},
         # A key over a list may be a caption, such as 第二轮.
         "additionalProperties": {
             "type": ["array", "object"],

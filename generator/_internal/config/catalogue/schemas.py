@@ -336,6 +336,7 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         example=section.text("example", ""),
         description=section.text("description", ""),
         aliases=section.texts("aliases"),
+        fillers=section.texts("fillers"),
         constraints=constraints | {"enum": list(words)} if words else constraints,
         words=words,
         privacy=privacy.get(name, ""),

@@ -33,6 +33,8 @@ class Glossary:
             return self._word(text)
         parts = _LAST_WORD.fullmatch(text.strip())
         unit = self._word(parts[2] or parts[3]) if parts else ""
+        if parts and unit in MEASURES and folded(parts[1]).endswith("per"):
+            return text
         if parts and (unit in MEASURES or money_factor(unit.partition("/")[0])):
             return f"{self._word(parts[1])}({unit})"
         return text

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
+from generator._internal.formats.cells.compounds import fields_meant
 from generator._internal.formats.cells.glossary import Glossary
 from generator._internal.formats.cells.normalise_label import (
     folded,
@@ -272,6 +273,8 @@ class Vocabulary:
         found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
         if found is None and stripped.upper() in SERIAL:
             return self.serial_field
+        if found is None and len(meant := fields_meant(stripped, self.schema)) == 1:
+            return meant[0]
         return found
 
     def _ledger_field(self, words: str) -> Field | None:

@@ -93,7 +93,7 @@ def stated_factor(text: str) -> Decimal | None:
 
 def unit_counted(heading: str) -> str:
     """Return the unit that the word of a heading counts in: 月 of 发放月数; "" for none."""
-    words = {"面积": "亩", "亩数": "亩", "月数": "月", "人数": "人", "户数": "户", "次数": "次"}
+    words = {"面积": "亩"} | {f"{unit}数": unit for unit in "亩月人户次头台株袋"}
     return next((unit for word, unit in words.items() if without_brackets(heading)[0].endswith(word)), "")
 
 

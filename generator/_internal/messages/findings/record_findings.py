@@ -529,6 +529,17 @@ RECORDS: dict[str, Wording] = {
         N_("请检查是否写错；可以写的有：{known}"),
         example="election/2026-02-08.yaml 第 8 行「应先」 | key=应先 | known=应选",
     ),
+    "key-absent": Wording(
+        N_("「{part}」都没有写「{key}」"),
+        N_("请补上；用了别的叫法的，请改成「{key}」"),
+        example="election/2026-02-09.csv 第 2 行「得票」 | part=候选人 | key=得票",
+    ),
+    "winner-unmatched": Wording(
+        N_("当选名单和候选人对不上，没有照它标出谁当选"),
+        N_("请核对姓名和职务；另选他人当选的，也列进候选人"),
+        "warning",
+        example="election/2026-02-09.csv 第 4 行",
+    ),
     "value-varies": Wording(
         N_("看不出这一轮的「{key}」是多少，这一项不上网站"),
         N_("请把它写成一列，同一轮的各行写同一个数"),

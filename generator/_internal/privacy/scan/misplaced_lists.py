@@ -163,7 +163,8 @@ def _table_schema(written: Mapping[str, Any]) -> TableSchema:
 
 def _field(written: Mapping[str, Any]) -> Field:
     name, kind, role, unit = (str(written.get(key, "")) for key in ("name", "type", "role", "unit"))
-    return Field(name, kind, {}, role, unit, aliases=tuple(map(str, written.get("aliases") or ())))
+    aliases, fillers = (tuple(map(str, written.get(key) or ())) for key in ("aliases", "fillers"))
+    return Field(name, kind, {}, role, unit, aliases=aliases, fillers=fillers)
 
 
 def _word(heading: str) -> str:
@@ -173,7 +174,8 @@ def _word(heading: str) -> str:
 def _column_words(node: object) -> Iterator[str]:
     """Yield the words of a schema among which are all names of its columns."""
     if isinstance(node, dict):
-        node = [value for key, value in node.items() if key not in ("disclosure", "unshown", "glossary")]
+        others = ("disclosure", "unshown", "glossary", "fillers")
+        node = [value for key, value in node.items() if key not in others]
     if isinstance(node, list):
         yield from (word for child in node for word in _column_words(child))
     else:

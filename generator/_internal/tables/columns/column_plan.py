@@ -22,7 +22,7 @@ from generator._internal.formats.cells.units import MEASURES, money_factor, unit
 from generator._internal.messages import _
 from generator._internal.model.item import Field
 from generator._internal.tables.answers import Answers
-from generator._internal.tables.cell_findings import CellFinding, FindingFactory, SkippedCells
+from generator._internal.tables.cell_findings import HIDDEN, CellFinding, FindingFactory, SkippedCells
 from generator._internal.tables.columns.column_contents import ColumnCells
 from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn, TableBlock
 from generator._internal.tables.heading.split_tables import SheetTable
@@ -54,6 +54,11 @@ class ColumnPlan:
     label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
     villages: dict[int, str] = field(default_factory=dict)
     headings: dict[str, str] = field(default_factory=dict)
+
+
+def _by_position(label: HeadingLabel) -> HeadingLabel:
+    """Return what the clerk calls a column whose heading may be a name, and so is never quoted."""
+    return replace(label, upper="", lower=f"{column_name(label.column)}列")
 
 
 @dataclass
@@ -89,6 +94,15 @@ class BlockDraft:
         answered = {
             at: twin for at, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
         }
+        for label in self.labels if self.vocabulary.confirmed else ():
+            words, placed = (label.upper, label.lower), _by_position(label)
+            is_known = self.vocabulary.field_of(*words) or self.vocabulary.personal_kind(*words)
+            if (
+                self.vocabulary.is_confirmed("", placed.text)
+                and not is_known
+                and self.heading(label) == HIDDEN
+            ):
+                answered[label.column] = placed
         self.labels = [answered.get(label.column, label) for label in self.labels]
 
     @cached_property
@@ -163,9 +177,8 @@ class BlockDraft:
     def say(self, code: str, label: HeadingLabel, under: str | None = None, **facts: object) -> None:
         """Report a finding at a column's heading; ``facts`` are the message's arguments."""
         heading, row = self.heading(self.twins.get(label.column, label)), self.table.heading.row + label.down
-        self.report(
-            code, row, label.column, under=under, **{"heading": heading, "typed": typed(heading), **facts}
-        )
+        name = typed(_by_position(label).text if heading == HIDDEN else heading)
+        self.report(code, row, label.column, under=under, **{"heading": heading, "typed": name, **facts})
 
     def say_left(self, label: HeadingLabel) -> None:
         """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""

@@ -8,7 +8,11 @@ from dataclasses import dataclass
 from generator._internal.formats.cells.header_names import is_serial
 from generator._internal.importer.recognise.columns.area_units import read_areas
 from generator._internal.importer.recognise.columns.dropped_columns import check_dropped_columns
-from generator._internal.importer.recognise.columns.guessed_columns import take_guesses
+from generator._internal.importer.recognise.columns.guessed_columns import (
+    take_guesses,
+    take_names,
+    take_product,
+)
 from generator._internal.importer.recognise.columns.other_columns import compare_sums_in_words, village_column
 from generator._internal.importer.recognise.columns.rate_columns import (
     doubt_amounts,
@@ -40,7 +44,9 @@ class ColumnAdviser:
         place_rates(draft)
         join_category_columns(draft)
         settle_rivals(draft)
+        take_product(draft)
         take_guesses(draft)
+        take_names(draft)
         place_rates(draft)  # a guess may be a rate too
         place_monthly_sum(draft)
         doubt_amounts(draft)

@@ -13,7 +13,7 @@ from itertools import combinations, pairwise
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid, text_cell
 from generator._internal.formats.cells.header_names import Vocabulary, is_serial
-from generator._internal.formats.cells.normalise_label import normalise_label
+from generator._internal.formats.cells.normalise_label import folded, normalise_label
 from generator._internal.formats.cells.title_dates import find_dates
 from generator._internal.formats.cells.units import FOREIGN_MONEY, MEASURES, measure_in, money_factor
 from generator._internal.importer.recognise.columns.column_sums import (
@@ -68,7 +68,8 @@ def check_dropped_columns(draft: BlockDraft) -> None:
             check(draft, label)
     for label in list(draft.unplaced):
         vocabulary = draft.vocabulary
-        is_unpublished = vocabulary.is_unshown(label.upper, label.lower)
+        is_hushed = folded(label.text) in map(folded, vocabulary.schema.unshown)
+        is_unpublished = is_hushed or vocabulary.is_unshown(label.upper, label.lower)
         if report_states(draft, label):
             draft.leave(label, _("状态，网页上没有这一列"))
         elif vocabulary.sides and _is_breakdown(draft, label):

@@ -1,9 +1,11 @@
-"""Maps headings that only partly match a field's name, unless a wrong amount could result.
+"""Maps unknown headings by a field's name in them or by their cells, unless a wrong amount could result.
 
 ``draft`` is the column mapping in progress. A heading's extra words are those besides the field's name.
 """
 
 from __future__ import annotations
+
+from itertools import permutations
 
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
 from generator._internal.importer.recognise.columns.column_sums import (
@@ -13,9 +15,17 @@ from generator._internal.importer.recognise.columns.column_sums import (
     sums_of,
 )
 from generator._internal.model.item import Field
+from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_plan import BlockDraft
-from generator._internal.tables.columns.heading_hints import DEDUCTED, is_money_column
+from generator._internal.tables.columns.heading_hints import (
+    DEDUCTED,
+    OTHER_TIME,
+    OWN_COST,
+    counts_things,
+    is_money_column,
+    names_money,
+)
 from generator._internal.tables.heading.header_rows import HeadingLabel
 
 # What may appear beside a field's name without making it another figure.
@@ -55,6 +65,43 @@ def take_guesses(draft: BlockDraft) -> None:
         if should_map:
             draft.take(label, column)
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
+
+
+def take_product(draft: BlockDraft) -> None:
+    """Map a list's unknown headings, if in just one way quantity times rate is the amount of every row."""
+    known = {role: draft.in_role(role) for role in ("quantity", "standard", "amount")}
+    missing, cells = [role for role, label in known.items() if label is None], draft.cells
+    free = [label for label in draft.unplaced if cells.figures(label)]
+    free = [x for x in free if not any(words.search(x.text) for words in (OTHER_TIME, OWN_COST, DEDUCTED))]
+    if not draft.is_of_payments or not product_of(draft):
+        return
+    schema, ways = draft.vocabulary.schema, []
+    for chosen in permutations(free, len(missing)):
+        way = dict(zip(missing, chosen, strict=True))
+        quantity, rate, amount = (label or way[role] for role, label in known.items())
+        counts, rates, amounts = map(cells.figures, (quantity, rate, amount))
+        # The product holds either way round, and of a purchase as well as of a payment.
+        is_rate = bool(_PARTIAL_OR_RATE.search(rate.text)) or names_money(rate)
+        signs = (is_rate, counts_things(quantity), len(set(rates.values())) == 1)
+        is_paid = known["amount"] or _BENEFIT.search(amount.text) or not names_money(amount)
+        if is_paid and not names_money(quantity) and is_product(amounts, [counts, rates]):
+            ways.append((signs, way))
+    best = [way for signs, way in ways if all(signs >= other for other, _way in ways)]
+    for role, label in best[0].items() if len(best) == 1 else ():
+        draft.take(label, schema.field_named(str(schema.name_of(role))))
+
+
+def take_names(draft: BlockDraft) -> None:
+    """Map the only column of different persons' names in a list that lacks its persons."""
+    name, found = draft.vocabulary.schema.name_of("person"), []
+    for label in draft.unplaced if draft.is_of_payments and not draft.labels_of(name) else ():
+        texts = draft.cells.texts(label).values()
+        has_names = 2 * sum(map(is_person, set(texts))) > len(draft.cells.entries)
+        if has_names and not draft.vocabulary.is_unshown(label.upper, label.lower):
+            found.append(label)
+    if name and len(found) == 1:
+        draft.take(found[0], draft.vocabulary.schema.field_named(name))
+        draft.say("sheet-heading-likely", found[0], name, column=name)
 
 
 def _without_period_word(draft: BlockDraft, label: HeadingLabel) -> str:

@@ -1,0 +1,47 @@
+"""Reads a heading or key as a field's name among words that add nothing to it: 合计得票, Amount paid."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from generator._internal.formats.cells.normalise_label import folded
+from generator._internal.formats.cells.units import COUNTERS
+from generator._internal.model.item import Field, TableSchema
+
+_LONGEST = 48
+
+
+def keys_of(field: Field, schema: TableSchema) -> tuple[str, ...]:
+    """Return the headings or keys that stand for a field."""
+    return (field.name, *field.aliases, *schema.short.keys.get(field.name, ()))
+
+
+def fields_meant(text: str, schema: TableSchema) -> list[Field]:
+    """Return the fields of which ``text`` is a name; else those with the longest name among fillers."""
+    word = folded(text)
+    name, _bracket, unit = word.removesuffix(")").partition("(")
+    found = [
+        (extra, field)
+        for field in schema.fields
+        for core, extra in cores(
+            name if unit in (field.unit, *COUNTERS.get(field.unit, ())) else word, field.fillers
+        ).items()
+        if core in _folded(keys_of(field, schema))
+    ]
+    fewest = min((extra for extra, _field in found), default=0)
+    return list({field.name: field for extra, field in found if extra == fewest}.values())
+
+
+@lru_cache(maxsize=4_096)
+def cores(word: str, fillers: tuple[str, ...]) -> dict[str, int]:
+    """Return what may remain of a folded word without fillers at its ends, and how much each has lost."""
+    found = {word: 0}
+    for filler in _folded(fillers) if len(word) <= _LONGEST else ():
+        for rest in {word.removeprefix(filler), word.removesuffix(filler)} - {word}:
+            found |= {core: len(word) - len(core) for core in cores(rest, fillers)}
+    return found
+
+
+@lru_cache(maxsize=1_024)
+def _folded(words: tuple[str, ...]) -> frozenset[str]:
+    return frozenset(map(folded, words))
