@@ -12,6 +12,7 @@ from generator._internal.privacy.detectors.normalise import normalise
 from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from tests.support.counties import sample_config
 from tests.support.privacy.summary_figures import HARMLESS, judged, summaries
 
 
@@ -90,8 +91,27 @@ def test_the_detector_finds_95_percent_of_made_up_summaries_with_2_percent_false
         assert (len(results), right >= (196 if sort == HARMLESS else 190)) == (200, True), sort
 
 
-def test_a_name_with_an_illness_is_masked_in_a_column_of_fixed_words_too():
-    assert masked_cells([("摘要", "付王大勇工钱"), ("类别", "低保")]) == ["付王大勇工钱", "低保"]
+@pytest.mark.parametrize("word", ["尿毒症补助", "大病救助", "低保"])
+def test_an_own_category_is_read_together_with_the_summary(word: str):
+    table = f"摘要,类别,支出,经手人\n付沈白露,{word},500,钱守田\n"
+
+    assert may_name(table, is_table=True)
+    assert masked_file("a.csv", table.encode(), nothing_allowed) == table.replace("沈白露", "某某").encode()
+
+
+def test_a_list_loses_an_illness_that_is_written_as_its_category():
+    assert masked_cells([("户主", "沈白露"), ("类别", "尿毒症救助")]) == ["沈白露", "（不公开）"]
+
+
+def test_no_standard_category_masks_its_neighbour():
+    for item in sample_config().catalogue.latest():
+        named = ("户主", "王大勇家属代领") if item.is_private else ("摘要", "付王大勇工钱")
+        for field in (field for field in item.all_fields if field.words or field.name == "类别"):
+            for word in field.constraints.get("enum", ()):
+                assert named_hits([named, (field.name, word)]) == [], word
+
+
+def test_a_name_with_an_illness_is_masked_in_a_category_too():
     assert masked_cells([("摘要", "慰问"), ("类别", "慰问李建国癌症")]) == ["慰问", "慰问某某癌症"]
 
 

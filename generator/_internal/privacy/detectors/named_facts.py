@@ -1,7 +1,7 @@
 """Finds names linked to a sensitive fact (illness, welfare, a minor), and masks them.
 
-A "fact" is one occurrence of a keyword of ``fact_words``. A column of fixed words holds categories; all
-other columns are free text.
+A "fact" is one occurrence of a keyword of ``fact_words``. Every cell is free text, a village's own word for
+a category too, except our standard words and the columns that say where a row belongs.
 """
 
 from __future__ import annotations
@@ -33,8 +33,12 @@ Cells = Sequence[tuple[str, str]]
 # Whether the county lets a kind appear in a column of one file.
 IsAllowed = Callable[[str, str], bool]
 
-# Columns of fixed words, and columns that say who acted in office.
-_CATEGORY_HEADING = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径|状态|主体|账户|组|项目|期间)$")
+_FIXED_HEADING = lazy_regex("(?:状态|主体|账户|组|项目|期间)$")
+_CATEGORY_HEADING = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径)$")
+# The categories of our schemas that read like a fact. A hook scans without schemas.
+_STANDARD_WORDS = frozenset(("困难帮扶", "应急救助", "助学", "儿童游乐场地"))
+_STANDARD_IN_LISTS = _STANDARD_WORDS | {"低保", "特困供养", "临时救助"}
+# Columns that say who acted in office.
 _OFFICIAL_HEADING = lazy_regex(
     "经办|经手|批准|审[核批定计]|复核|核[实对]|编制|制表|保管|主[持讲任办]|讲课|召集|牵头|承办|责任|负责|联系|"
     "调解员|网格长|候选人|书记|领导|干部|代表人|捐赠方|提[出议]|发布|监督|担任|施工|咨询"
@@ -108,14 +112,14 @@ def possible_hits(cells: Cells) -> list[tuple[int, Match]]:
     the whole cell that states the fact, except welfare that the row's own category states: the statute
     requires that to be displayed.
     """
-    if not any(may_state_facts(text) and _is_free_text(heading, text) for heading, text in cells):
+    if not any(may_state_facts(text) and _is_free_text(heading, text, cells) for heading, text in cells):
         return []
     is_listed = any(_is_listed_person(heading, text) for heading, text in cells)
     free_texts = [
         (index, heading, text, _analyse(text))
         for index, (heading, text) in enumerate(cells)
         if not text.isascii()
-        and _is_free_text(heading, text, is_listed)
+        and _is_free_text(heading, text, cells, is_listed)
         and not _is_listed_person(heading, text)
     ]
     category_welfare = _category_welfare(cells) if is_listed else set()
@@ -173,13 +177,15 @@ def revealing_cells(cells: Cells) -> set[int]:
     return named and named | {
         index
         for index, (heading, text) in enumerate(cells)
-        if _is_free_text(heading, text) and _analyse(text).facts
+        if _is_free_text(heading, text, cells) and _analyse(text).facts
     }
 
 
 def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
     """Return the free texts among ``cells`` that hold a name or a fact; none unless both occur."""
-    free_texts = {text for heading, text in cells if not text.isascii() and _is_free_text(heading, text)}
+    free_texts = {
+        text for heading, text in cells if not text.isascii() and _is_free_text(heading, text, cells)
+    }
     facts = {text for text in free_texts if may_state_facts(text) and _analyse(text).facts}
     names = facts and {text for text in free_texts if _analyse(text).names}
     return names and names | facts
@@ -205,7 +211,11 @@ def _fact_words(text: str) -> set[tuple[str, str]]:
 
 def _category_welfare(cells: Cells) -> set[tuple[str, str]]:
     """Return the welfare that a row of a list is about: what its columns of fixed words state."""
-    fixed = (text for heading, text in cells if _is_fixed(heading, is_listed=True))
+    fixed = (
+        text
+        for heading, text in cells
+        if _CATEGORY_HEADING.search(heading) or _is_fixed(heading, is_listed=True)
+    )
     return _UNIVERSAL_BENEFITS | {fact for text in fixed for fact in _fact_words(text) if fact[0] == WELFARE}
 
 
@@ -222,8 +232,10 @@ def _is_name(text: str) -> bool:
     )
 
 
-def _is_free_text(heading: str, text: str, is_listed: bool = False) -> bool:
+def _is_free_text(heading: str, text: str, row: Collection[tuple[str, str]], is_listed: bool = False) -> bool:
     """Return whether a cell is free text; any is that links a name to a fact, whatever its heading."""
+    if text in _STANDARD_IN_LISTS and _CATEGORY_HEADING.search(heading):
+        return text not in _STANDARD_WORDS and not any(is_person_heading(other) for other, _text in row)
     return not _is_fixed(heading, is_listed) or (
         may_state_facts(text) and any(kind for _span, kind in _analyse(text).names)
     )
@@ -232,7 +244,7 @@ def _is_free_text(heading: str, text: str, is_listed: bool = False) -> bool:
 @lru_cache(maxsize=4_096)
 def _is_fixed(heading: str, is_listed: bool = False) -> bool:
     # 项目 is a free text in most tables; in a list it names the scheme.
-    return bool(_CATEGORY_HEADING.search(heading)) and (is_listed or not heading.endswith("项目"))
+    return bool(_FIXED_HEADING.search(heading)) and (is_listed or not heading.endswith("项目"))
 
 
 def _applies_to_neighbour(fact_text: str, analysis: _TextAnalysis, text: str) -> bool:
