@@ -124,7 +124,7 @@ def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(t
         list(open_county(root).tables("finance", village="xi"))
 
 
-@pytest.mark.parametrize("period", ["2026-9", "2026"])
+@pytest.mark.parametrize("period", ["2026-9", "2026-09-03"])
 def test_a_period_that_no_table_can_have_is_an_error(county: CountyRecords, period: str):
     with pytest.raises(ValueError, match="2026-0"):
         list(county.tables("finance", period=period))

@@ -128,6 +128,7 @@ _DATA_FOLDERS = (
     "records/full_form.py",
     "records/titles.py",
     "records/guest_tables.py",
+    "records/misnamed_files.py",
     "records/row_doubts.py",
     "records/saved_table.py",
     "records/committed_table.py",

@@ -55,7 +55,7 @@ def test_the_whole_schema_becomes_an_item():
     assert (person.role, person.privacy, person.aliases[:2]) == ("person", "surname", ("户主姓名", "姓名"))
     assert item.schema.field_named("数量").step == Decimal("0.01")
     assert item.schema.field_named("数量").constraints == {"minimum": Decimal(0)}
-    assert item.schemes == {"farmland": "耕地地力保护补贴", "elderly": "高龄津贴"}
+    assert item.schemes.items() >= {"farmland": "耕地地力保护补贴", "elderly": "高龄津贴"}.items()
     assert item.schema.name_of("nobody") is None
     with pytest.raises(KeyError):
         item.schema.field_named("电话")

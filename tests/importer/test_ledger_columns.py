@@ -177,7 +177,9 @@ def test_digits_with_a_gap_are_no_amount():
     assert stops(report)[0] == "C4:sheet-amount"
 
 
-def test_sums_by_category_get_one_message_that_asks_for_the_entries():
+def test_sums_by_category_are_a_statement_and_no_entries():
     sheet = "项目,金额;一、上月余额,100;二、本月总收入,90;1.补助,90;三、本月总支出,30;四、本月余额,160"
 
-    assert stops(imported("石桥村2026年10月财务收支情况公布表", sheet)) == ["4:sheet-category-sums"]
+    report = imported("石桥村2026年10月财务收支情况公布表", sheet)
+
+    assert (stops(report), [table.draft.item.name for table in report.placed]) == ([], ["finance_summary"])

@@ -140,8 +140,8 @@ def lists_named(*names: str) -> ImportReport:
 def test_lists_that_are_named_after_two_subsidies_are_not_joined():
     report = lists_named("独生子女奖励", "残疾人两项补贴")
 
-    assert errors(report) == [":sheet-twice"]
-    assert [table.state for table in report.placed] == ["held", "held"]
+    names = {table.draft.item.scheme_named(table.draft.slug) for table in report.placed}
+    assert (errors(report), names) == ([], {"独生子女奖励", "残疾人两项补贴"})
 
 
 @pytest.mark.parametrize("names", [("一组", "二组"), ("名单", "名单(2)"), ("第1页", "第2页")])

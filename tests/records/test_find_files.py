@@ -56,7 +56,7 @@ def test_a_village_is_found_by_slug_code_former_code_or_name(tmp_path: Path, nam
 
 @pytest.mark.parametrize(
     ("name", "stem", "suffix"),
-    [("2026-03.csv", "2026-03", "csv"), ("2026-03", "2026-03", ""), ("2026.tar.gz", "2026.tar", "gz")],
+    [("2026-03.csv", "2026-03", "csv"), ("2026-03", "2026-03", ""), ("2026.3.csv", "2026-03", "csv")],
 )
 def test_a_file_name_is_stem_and_suffix(name: str, stem: str, suffix: str):
     file = SourceFile(name, name, "finance", name, False)

@@ -41,8 +41,8 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-02.csv | header=序号，日期，凭证号，摘要，主体，账户，类别，收入，支出，结余，备注",
     ),
     "file-type": Wording(
-        N_("「{item}」的文件应以 .{suffix} 结尾，这个文件没有读"),
-        N_("{advice}"),
+        N_("「{item}」的文件应以 .{suffix} 结尾"),
+        N_("这个文件没有读。{advice}"),
         example="notice/2026-03-01.txt | item=通知公告 | suffix=yaml | advice=请导入它，再把它移出仓库："
         "cunwu import ……",
     ),

@@ -15,6 +15,7 @@ from generator._internal.model.table import OF_WHICH
 from generator._internal.tables.columns.column_contents import figure_in, is_foot_row
 from generator._internal.tables.heading.header_rows import MappedColumn
 from generator._internal.tables.heading.split_tables import row_texts
+from generator._internal.tables.rows.row_kinds import RowKind, role_of
 from generator._internal.tables.rows.row_records import problem_finding
 from generator._internal.tables.rows.stated_figures import stated_figures
 from generator._internal.tables.spellings import spell
@@ -38,7 +39,8 @@ def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[Line]
     table, grid = reading.table, reading.grid
     body = range(table.heading.row + table.heading.depth, max(table.rows, default=0) + 1)
     money = [c.index for block in reading.plan.blocks for c in block.columns if c.field.is_numeric]
-    filled = [row for row in body if row_texts(grid, row)]
+    kinds = {row: role_of(grid.rows[row], grid.width, ()) for row in body if row_texts(grid, row)}
+    filled = [row for row, kind in kinds.items() if kind is not RowKind.EXAMPLE]
     wordy = [row for row in filled if not any(figure_in(grid.rows[row][at]) for at in money)]
     feet = {row for row in wordy if is_foot_row(grid, row)}
     widest = max(grid.widths[table.heading.row :][: table.heading.depth], default=0)

@@ -39,7 +39,8 @@ def is_free_statement(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> 
     roles = {f.role: one.column for one in labels if (f := vocabulary.field_of(one.upper, one.lower))}
     if not {"entity", *WORDS} <= roles.keys():
         return True
-    return all(
+    # Without amounts it is the short form, whose figures come from the ledger.
+    return "amount" in roles and all(
         grid.rows[row][roles["lead"]].text.strip() not in schema.rows.kept_totals for row in table.rows
     )
 
