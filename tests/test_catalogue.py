@@ -127,6 +127,7 @@ _DATA_FOLDERS = (
     "records/tally_sheet.py",
     "records/full_form.py",
     "records/titles.py",
+    "records/winners.py",
     "records/guest_tables.py",
     "records/misnamed_files.py",
     "records/row_doubts.py",

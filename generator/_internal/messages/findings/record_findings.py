@@ -150,7 +150,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "period-unknown": Wording(
         N_("「{name}」不是一个期间"),
-        N_("{advice}"),
+        N_("这个文件没有读。{advice}"),
         example="finance/2026-13.csv | name=2026-13.csv | advice=照里面的日期，请改名：git mv ……",
     ),
     "period-kind": Wording(
