@@ -124,3 +124,11 @@ def test_hook_and_server_stop_a_filled_column_of_private_persons(tmp_path, item,
         == [leak.kind for leak in scan_range(repo.root, "main~1..main")]
         == ["party-column"] * is_refused
     )
+
+
+def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
+    repo = county(tmp_path)
+    repo.write("content/dong/xi/subsidy/2026.csv", "汇总表\n补贴项目,户数,金额\n稻谷补贴,9,70\n张大山,1,50\n")
+    repo.git("add", "--all")
+
+    assert [(leak.kind, leak.line) for leak in scan_staged(repo.root)] == [("person-list", 4)]

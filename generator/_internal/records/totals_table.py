@@ -19,7 +19,7 @@ def is_count(field: Field) -> bool:
 
 
 def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | None, str]]] | None:
-    """Return the filled cells around the heading, each with its column; None if these are no totals.
+    """Return the filled cells of each row but the heading, each with its column; None if these are no totals.
 
     Every heading must be one of ``schema``, and one of them a count.
     """
@@ -29,7 +29,8 @@ def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | 
         rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True))
     except csv.Error:
         return None
-    labels = [label.strip() for label in rows.pop(start)] if rows else []
+    labels = [label.strip() for label in rows[start]] if rows else []
+    rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
     unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}
     if unknown - {"", *SERIAL} or not any(map(is_count, filter(None, fields))):

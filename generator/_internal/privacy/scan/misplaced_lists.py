@@ -59,6 +59,13 @@ class PublicFolders:
             return PERSON_LIST
         return PARTY_COLUMN if self._names_parties(path.lower(), read) else ""
 
+    def row_of_name(self, path: str, content: bytes) -> int | None:
+        """Return the row for which a table of totals is refused; None for any other file."""
+        from generator._internal.privacy.scan.named_totals import named_row
+
+        totals = self._totals_schema(posixpath.basename(posixpath.dirname(path)))
+        return named_row(content, totals) if totals else None
+
     def _names_parties(self, path: str, read: Callable[[], bytes | None]) -> bool:
         """Return whether a public table has a column of private persons that its item does not publish."""
         if not path.startswith(tuple(self._roots)) or not path.endswith(_SHEETS):

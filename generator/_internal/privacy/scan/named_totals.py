@@ -16,24 +16,24 @@ from generator._internal.tables.heading.footers import is_footer
 
 def lists_persons(content: bytes, schema: TableSchema) -> bool:
     """Return whether a file is no table of totals by ``schema``, or names a person."""
-    return totals_rows(content, schema) is None or names_persons(content, schema)
+    return totals_rows(content, schema) is None or named_row(content, schema) is not None
 
 
-def names_persons(content: bytes, schema: TableSchema) -> bool:
-    """Return whether a table of totals names a person other than those who sign it."""
-    for row in totals_rows(content, schema) or ():
+def named_row(content: bytes, schema: TableSchema) -> int | None:
+    """Return the first row in which a table of totals names a person other than those who sign it."""
+    for number, row in enumerate(totals_rows(content, schema) or (), 1):
         counts = [re.sub(r"\D", "", text) for field, text in row if field and is_count(field)]
         if row and is_footer(row[0][1]):
             continue
         if any(_holds_name(normalise_label(text)) for _field, text in row):
-            return True
+            return number
         # A name in Latin letters is known only by standing for one person.
         leads = [text for field, text in row if field and field.role == "lead"]
         if "1" in counts and not all(
             names_a_scheme(text) or proposed_role(text) or may_state_facts(text) for text in leads
         ):
-            return True
-    return False
+            return number
+    return None
 
 
 def _holds_name(text: str) -> bool:

@@ -86,10 +86,12 @@ class PrivacyGate:
 
     def _named_totals(self, files: VillageFiles) -> Iterator[Leak]:
         for file in (file for file in files.files if file.item in self._totals):
-            from generator._internal.privacy.scan.named_totals import names_persons
+            from generator._internal.privacy.scan.named_totals import named_row
 
-            if isinstance(content := file.read(), bytes) and names_persons(content, self._totals[file.item]):
-                yield Leak(file.display_path, PERSON_LIST, Severity.ERROR)
+            if isinstance(content := file.read(), bytes) and (
+                row := named_row(content, self._totals[file.item])
+            ):
+                yield Leak(file.display_path, PERSON_LIST, Severity.ERROR, row)
 
     def leaks_of_setup(self) -> list[Leak]:
         """Return the leaks in the county's settings, theme, schemas and own pages.

@@ -116,7 +116,8 @@ def _misplaced_lists(entries: Sequence[_Entry]) -> Iterator[Leak]:
     folders = PublicFolders((one.display_path, read(one)) for one in entries if is_setup(one.display_path))
     for entry in entries:
         if kind := folders.leak_in(entry.display_path, partial(read, entry)):
-            yield Leak(LeakScanner().shown(entry.display_path), kind, Severity.ERROR)
+            row = folders.row_of_name(entry.display_path, read(entry))
+            yield Leak(LeakScanner().shown(entry.display_path), kind, Severity.ERROR, row)
 
 
 def _scanned_pictures(

@@ -186,7 +186,8 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
         for change in changes:
             if kind := folders.leak_in(change.path, partial(reader.read, change.blob)):
                 name = LeakScanner().shown(printable(change.path))
-                yield Leak(name, kind, Severity.ERROR, where=_location("commit", change.commit))
+                row = folders.row_of_name(change.path, reader.read(change.blob) or b"")
+                yield Leak(name, kind, Severity.ERROR, row, where=_location("commit", change.commit))
 
 
 def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
