@@ -172,11 +172,18 @@ def test_import_takes_a_record_whole_or_not_at_all(tmp_path: Path, path: str):
     assert not compared(path, (county / path).read_bytes())
 
 
-def test_a_tally_is_imported_as_it_would_be_committed(tmp_path: Path):
+@pytest.mark.parametrize(
+    "text",
+    [
+        "溪口村选举结果\n参加投票,姓名,得票\n500,甲氏青松,301\n",
+        "登记选民：640\n参加投票：580\n职务,姓名,得票,结果\n主任,杨志远,402,当选\n,朱明亮,165,未当选\n",
+    ],
+)
+def test_a_tally_is_imported_as_it_would_be_committed(tmp_path: Path, text: str):
     county = county_at(tmp_path / "county")
     (county / ELECTION).unlink()
-    tally = "溪口村选举结果\n参加投票,姓名,得票\n500,甲氏青松,301\n".encode()
+    tally = text.encode()
     item = sample_config().catalogue.versions["election"][-1]
 
-    assert errors(imported(county, tally, name="2026-02-08.csv")[1]) == []
+    assert errors(imported(county, tally, name="溪口村2026-02-08.csv")[1]) == []
     assert fields_of(item, (county / ELECTION).read_bytes()) == fields_of(item, tally, "2026-02-08.csv")

@@ -16,6 +16,7 @@ from generator._internal.importer.documents.statements.read_statement import (
     statement_titled,
 )
 from generator._internal.importer.documents.statements.statement_rows import sides_of
+from generator._internal.importer.recognise.identity.recognise_item import item_of_tally
 from generator._internal.importer.recognise.identity.table_identity import (
     CountyIndex,
     UnidentifiedTableError,
@@ -62,8 +63,9 @@ def identify_document(
     if not item and "notice" in documents and _is_notice(title, blocks, paragraphs):
         item = "notice"
     item = item or _item([*lines[:_FIRST_LINES], *titled, PurePath(name).stem], index)
-    cells = [" ".join(row) for block in blocks if isinstance(block, DocumentTable) for row in block.rows]
-    full_text = "\n".join([*lines, *cells])
+    rows = [row for block in blocks if isinstance(block, DocumentTable) for row in block.rows]
+    item = item or item_of_tally(index, rows)
+    full_text = "\n".join([*lines, *map(" ".join, rows)])
     if (
         item == "notice"
         and "election" in documents

@@ -37,7 +37,7 @@ from generator._internal.importer.documents.fields.document_labels import is_for
 from generator._internal.importer.documents.fields.document_reading import DocumentReading
 from generator._internal.importer.documents.fields.document_votes import take_seats, take_votes
 from generator._internal.importer.documents.fields.list_tables import take_list_table
-from generator._internal.importer.documents.reading.yaml_record import tally_fields
+from generator._internal.importer.documents.reading.yaml_record import read_tally
 from generator._internal.importer.documents.statements.read_statement import take_statement
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -47,6 +47,7 @@ from generator._internal.records.prose.days import is_signers
 from generator._internal.system.lazy_regex import lazy_regex
 
 _PERSONS = lazy_regex("姓名|户主|身份证")
+_TITLED = ("kind", "date")
 
 
 @frozen
@@ -79,12 +80,17 @@ def recognise_document(item: DisclosureItem, blocks: Sequence[Block]) -> Recogni
         _take_text(reading, tables)
     non_empty = [index for index, line in enumerate(lines) if not isinstance(line, Paragraph) or line.text]
     source_lines = tuple(_line(reading, index, number) for number, index in enumerate(non_empty, 1))
+    fields = tidy_fields(item, reading.fields)
+    # Only the reader of prose finds counts in sentences, and the kind and day in a title.
+    is_prose = any("。" in block.text for block in blocks if isinstance(block, Paragraph))
     is_open = any(line.disposition == OPEN for line in source_lines)
-    if (is_open or len(blocks) == 1) and (tally := tally_fields(item, blocks)):
-        return RecognisedDocument(
-            tally, tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
-        )
-    return RecognisedDocument(tidy_fields(item, reading.fields), source_lines, tuple(reading.notes), period)
+    if (is_open or not is_prose) and (tally := read_tally(item, blocks)):
+        titled = {
+            f.name: fields[f.name] for f in item.schema.fields if f.role in _TITLED and f.name in fields
+        }
+        taken = tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
+        return RecognisedDocument(titled | tally.fields, taken, tuple(one.message for one in tally.findings))
+    return RecognisedDocument(fields, source_lines, tuple(reading.notes), period)
 
 
 def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> None:

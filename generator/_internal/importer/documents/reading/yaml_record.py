@@ -48,14 +48,17 @@ def read_record(file: str, content: bytes, items: Iterable[DisclosureItem], name
     return YamlRecord(item, fields, [finding for finding in findings if finding.code != "cell-required"])
 
 
-def tally_fields(item: DisclosureItem, blocks: Sequence[Block]) -> dict[str, str]:
-    """Return the fields of a table that could be committed as CSV without a finding; else {}."""
-    *above, table = blocks
-    titles = [(block.text,) for block in above[:1] if isinstance(block, Paragraph)]
-    if "csv" not in item.other_formats or not isinstance(table, DocumentTable) or len(titles) < len(above):
-        return {}
-    content = format_csv([*titles, *table.rows]).encode()
-    return {} if _findings(item, content, ".csv") else fields_of(item, content, ".csv")
+def read_tally(item: DisclosureItem, blocks: Sequence[Block]) -> YamlRecord | None:
+    """Return a table and the lines above it as they would be committed as CSV; None if that is an error."""
+    lines = [(block.text,) for block in blocks[:-1] if isinstance(block, Paragraph)]
+    table = blocks[-1] if len(blocks) == len(lines) + 1 else None
+    if "csv" not in item.other_formats or not isinstance(table, DocumentTable):
+        return None
+    content = format_csv([*lines, *table.rows]).encode()
+    findings = _findings(item, content, ".csv")
+    if any(finding.is_error for finding in findings):
+        return None
+    return YamlRecord(item, fields_of(item, content, ".csv"), findings)
 
 
 def _findings(item: DisclosureItem, content: bytes, file: str) -> list[Finding]:

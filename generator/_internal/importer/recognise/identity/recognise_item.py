@@ -17,6 +17,7 @@ from generator._internal.importer.recognise.identity.table_identity import (
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import Village
 from generator._internal.privacy.scan.named_totals import lists_persons
+from generator._internal.records.document_keys import main_list, role_for
 from generator._internal.tables.heading.header_rows import Heading, best_heading
 
 # Rows among which the heading of a form is looked for.
@@ -48,7 +49,18 @@ def recognise_item(
         # The name of the form is enough to ask about its headings.
         if len(named) == 1 and error.code == "sheet-item-unknown":
             return named[0], ""
+        if tally := item_of_tally(county_index, [[c.text for c in row] for row in grid.rows[:TITLE_ROWS]]):
+            return tally, ""
         raise error
+
+
+def item_of_tally(county_index: CountyIndex, rows: Sequence[Sequence[str]]) -> str:
+    """Return the item whose candidates and votes one of ``rows`` heads, or ""."""
+    for *_earlier, item in county_index.items.values():
+        for row in rows[:TITLE_ROWS] if item.parts and "csv" in item.other_formats else ():
+            if {"candidate", "votes"} <= {role_for(text, item.parts[main_list(item.parts)]) for text in row}:
+                return item.name
+    return ""
 
 
 def headings_identify(county_index: CountyIndex, grid: Grid, village: Village, name: str) -> bool:
