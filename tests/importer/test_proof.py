@@ -484,3 +484,23 @@ def test_a_month_without_balances_goes_on_from_the_month_before_it_in_the_same_i
 
     assert errors(report) == []
     assert [table.rows()[-1]["结余"] for table in report.placed] == ["133200.00", CLOSING]
+
+
+@pytest.mark.parametrize(
+    ("heading", "rows", "is_proved"),
+    [
+        (
+            "村集体银行存款收支明细;日期|摘要|收入|支出",
+            "1-6|租金|70|;1-7|利息|20|;1-8|纸||30;|合计|90|30",
+            True,
+        ),
+        ("村集体银行存款收支明细;日期|摘要|收入|支出", "1-6|租金|70|;1-7|利息|20|;1-8|纸||30", False),
+        ("财务收支公布表;项目|金额", "收入|;租金|70;利息|20;收入合计|90;支出|;纸|12;电|18;支出合计|30", True),
+        ("财务收支公布表;项目|金额", "收入|;租金|70;利息|20;收入合计|90;支出|;纸|12;电|18", False),
+    ],
+)
+def test_stated_totals_prove_a_table_without_balances(heading: str, rows: str, is_proved: bool):
+    [table] = sheet(*f"青石村2020年1月{heading};{rows}".split(";")).placed
+
+    assert [sums.result for sums in table.verdict.tallies] == [90, 30]
+    assert table.is_proved == is_proved

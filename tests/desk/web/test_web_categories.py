@@ -89,3 +89,28 @@ def test_a_skipped_doubt_about_a_loan_reaches_the_reviewer(tmp_path: Path):
     hand_in(clerk, page)
 
     assert "像是「借入款」" in clerk.get(waiting(clerk)).text.partition("请多看一眼")[2]
+
+
+@pytest.mark.parametrize(
+    ("summary", "word", "likely"), [("归还镇经管站", "周转金", "归还借款"), ("付信用社利息", "贷款", "利息")]
+)
+def test_a_summary_at_odds_with_its_own_word_is_asked_about(
+    clerk: Clerk, county: Path, summary, word, likely
+):
+    (county / "content/qingxi/qingshi/words.csv").write_text(
+        "项目,列,写法,算作\nfinance,类别,贷款,归还借款\n"
+    )
+    cells = EXPENSE.split(",")
+    cells[3], cells[6] = summary, word
+    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, ",".join(cells)))
+    assert f"就算「{likely}」" in page.text
+    assert f"像是「{likely}」" in clerk.get(f"{work_of(page)}/submit").text
+
+    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
+    form |= {"spelling.0": summary, "of.0": "类别", "word.0": likely}
+    page = clerk.follow(clerk.post(f"{work_of(page)}/words", form))
+
+    [table] = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).tables
+    assert table.draft.records[-1].cells["类别"] == likely
+    assert not table.words
+    assert "算哪一类" not in page.text

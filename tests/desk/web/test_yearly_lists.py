@@ -60,3 +60,13 @@ def test_a_subsidy_that_the_clerk_names_is_approved_under_that_name(clerk: Clerk
     assert reviewed(clerk, waiting(clerk)).status == 302
     [stored] = (county / "content_private/qingxi/qingshi/subsidy").glob("2025--xn--*.csv")
     assert spelt_name(stored.stem) == "油菜种植补贴"
+
+
+def test_a_withheld_scheme_takes_its_year_and_says_once_that_no_name_shows(clerk: Clerk):
+    enrolled(clerk)
+    page = clerk.put_in("名单.csv", f"青石村2025年透析补助发放名单{_ROWS}".encode())
+    form = clerk.get(f"{work_of(page)}/submit").text
+    hand_in(clerk, page)
+
+    assert ("只公开合计" in form, "才显示姓名" in form) == (True, False)
+    assert clerk.get(waiting(clerk)).text.count("只公开合计") == 1

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 
 from generator._internal.checks.books.booked_sums import BookedSum, booked_sums, linked_sums
 from generator._internal.checks.books.links import links_of
-from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.table_sums import RENT, drawn_up
 from generator._internal.checks.books.village_books import LEDGER, Books
 from generator._internal.checks.figures import money
+from generator._internal.checks.own_words import proposal_for, set_apart
 from generator._internal.messages import translate_term
 from generator._internal.model.finding import Finding, Place
 
@@ -36,15 +37,28 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
 def category_reminders(books: Books) -> Iterator[Finding]:
     """Yield a warning at each entry of no standard category that reads like a loan, a deposit or the like.
 
-    Pages use only what is stated, and so count it as earned or spent.
+    Pages use only what is stated, and so count it as earned or spent. The reverse is doubted too: an own
+    word that words.csv sets apart, beside a summary that reads like income or expense.
     """
     columns = ((one.table, one.table.schema.name_of("category") or "") for one in books.resources(LEDGER))
     if not any(name in table.unstated or table.has_own_words(name) for table, name in columns):
         return
     for entry in books.entries:
-        if not entry.category and (link := links_of(books)[entry]).nature:
+        if likely := _likelier_category(books, entry):
             place = _place(entry.row, entry.row.table.schema.name_of("category"))
-            yield Finding.of("category-unstated", place, category=translate_term(link.category))
+            yield Finding.of("category-unstated", place, category=translate_term(likely), likely=likely)
+
+
+def _likelier_category(books: Books, entry: LedgerEntry) -> str:
+    item, table = entry.row.resource.item, entry.row.table
+    if not entry.category:
+        link = links_of(books)[entry]
+        return link.category if link.nature else ""
+    written = table.texts[table.schema.name_of("category") or ""][entry.row.index]
+    if entry.category not in item.natures or written == entry.category:
+        return ""
+    likely = proposal_for(item, entry.summary, "income" if entry.is_income else "expense")
+    return "" if likely in set_apart(item) else likely
 
 
 def _is_made_up(one: BookedSum) -> bool:

@@ -19,6 +19,7 @@ from generator._internal.importer.recognise.last_balances import Closings
 from generator._internal.importer.recognise.meanings.debt_sides import side_of_debt
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.messages import _
+from generator._internal.model.table import OF_WHICH
 from generator._internal.tables.answers import Series
 from generator._internal.tables.cell_findings import FindingFactory
 from generator._internal.tables.rows.row_records import Record
@@ -46,7 +47,8 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
             draft, findings=(*draft.findings, *wrong_counts(draft.claims, len(draft.records)))
         ), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
-        return draft, TableVerdict()
+        entries = {side: [one for one in draft.records if amount_in(one, side)] for side in sides}
+        return draft, TableVerdict(tuple(_sums((side,), own, side) for side, own in entries.items() if own))
     ledger = _LedgerProof(draft, closings(draft.village, draft.item, draft.period))
     findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
     draft = replace(draft, findings=(*draft.findings, *findings))
@@ -73,6 +75,8 @@ def _guessed_sums(draft: ParsedTable, sides: tuple[str, str]) -> tuple[tuple[str
 
 def _list_verdict(draft: ParsedTable) -> TableVerdict:
     item, fields = draft.item, added_up(draft.item.schema)
+    if item.schema.rows.statement and any(record.is_summed for record in draft.records):
+        return TableVerdict(tuple(_statement_sums(draft)))
     if not fields or fields[0].unit != "元" or item.has_check(Total) or item.has_check(PeriodBalance):
         return TableVerdict()
     names = money_names(item.schema)
@@ -85,20 +89,37 @@ def _list_verdict(draft: ParsedTable) -> TableVerdict:
     kind, sides = item.schema.name_of("category") or "", defaultdict[str, list[Record]](list)
     for record in draft.records:
         sides[side_of_debt(record.cells.get(kind, ""))].append(record)
-    tallies = []
-    for side, records in sides.items():
-        with_money = [record for record in records if any(amount_in(record, name) for name in names)]
-        is_summed = bool(with_money) and all(record.is_summed for record in with_money)
-        tallies.append(
-            TableSums(
-                tuple(filter(None, (side, main if len(names) > 1 else ""))),
-                sum((amount_in(record, main) for record in records), _ZERO),
-                incomes=len(records),
-                witnesses=(Witness.TOTALS,) if is_summed else (),
-                counts=_("户") if item.schema.name_of("person") else _("行"),
-            )
-        )
+    column, counts = main if len(names) > 1 else "", _("户") if item.schema.name_of("person") else _("行")
+    tallies = (replace(_sums((side, column), own, main, names), counts=counts) for side, own in sides.items())
     return TableVerdict(tuple(tallies), wants_figure=item.layout == "list")
+
+
+def _statement_sums(draft: ParsedTable) -> Iterator[TableSums]:
+    """Yield the sums of income and of expense, and an opening that no stated closing confirms."""
+    schema = draft.item.schema
+    entity, kind, lead, amount = (schema.name_of(role) or "" for role in ("entity", "kind", "lead", "amount"))
+    if len({record.cells.get(entity) for record in draft.records}) > 1:
+        return  # the books of two bodies make no sum together
+    opening, *sides, _closing = schema.rows.statement
+    for word in sides if any(one.has_balance for one in draft.records) else (opening, *sides):
+        own = [r for r in draft.records if r.cells[kind] == word and not r.cells[lead].startswith(OF_WHICH)]
+        if lines := [one for one in own if one.cells[lead] not in schema.rows.kept_totals] or own:
+            yield replace(_sums((word,), lines, amount), has_lone_opening=word == opening)
+
+
+def _sums(
+    names: Sequence[str], records: Sequence[Record], main: str, others: Sequence[str] = ()
+) -> TableSums:
+    """Return the sum of the column ``main``, proved if the sheet's totals cover every row with money."""
+    with_money = [record for record in records if any(amount_in(record, name) for name in (main, *others))]
+    is_summed = bool(with_money) and all(record.is_summed for record in with_money)
+    return TableSums(
+        tuple(filter(None, names)),
+        sum((amount_in(record, main) for record in records), _ZERO),
+        incomes=len(records),
+        witnesses=(Witness.TOTALS,) if is_summed else (),
+        counts=_("行"),
+    )
 
 
 class _LedgerProof(LedgerClaims):

@@ -146,13 +146,13 @@ class TableVerdict:
         found = {witness for sums in self.tallies for witness in sums.witnesses}
         return tuple(witness for witness in Witness if witness in found and self.is_proved)
 
-    def status(self) -> str:
-        """Return 已核对 and by what, or 未核对 and why."""
+    def status(self, given: str = _WITNESSES[Witness.GIVEN]) -> str:
+        """Return 已核对 and by what, or 未核对 and why; ``given`` names the figure from outside."""
         if self.is_proved:
-            by = _("、").join(_(_WITNESSES[witness]) for witness in self.witnesses)
+            by = _("、").join(_(given if one is Witness.GIVEN else _WITNESSES[one]) for one in self.witnesses)
             return _("已核对：与{witnesses}相符").format(witnesses=by)
         if any(sums.differs for sums in self.tallies):
-            return _("未核对：与您给的数不同")
+            return _("未核对：与{given}不同").format(given=_(given))
         if not self.is_understood and self.tallies and all(sums.witnesses for sums in self.tallies):
             return _("未核对：各行与表上的合计相符，但标题或名字里有看不懂的字")
         if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):

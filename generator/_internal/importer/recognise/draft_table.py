@@ -33,6 +33,7 @@ from generator._internal.importer.recognise.identity.other_books import (
     other_book,
     other_list,
 )
+from generator._internal.importer.recognise.identity.stated_scheme import titled_slug
 from generator._internal.importer.recognise.identity.table_identity import (
     UnidentifiedTableError,
     date_mentions_in,
@@ -117,7 +118,7 @@ def draft_table(
     if word := other_list(item, titles, labels):
         raise UnidentifiedTableError("sheet-other-list", word=word)
     village, village_error = _village_of_table(sheet, table, tables[0], grid)
-    time = with_whole_year(time, item, slug, village, sheet)
+    time = with_whole_year(time, item, slug or titled_slug(titles, item, sheet), village, sheet)
     time = with_stored_span(time, item, village, sheet)
     require_kind(item, time, titles)
     context, nearby_texts = sheet.context, (*titles, *labels)

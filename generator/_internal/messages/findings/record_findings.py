@@ -660,7 +660,7 @@ RECORDS: dict[str, Wording] = {
         example="words.csv 第 2 行 | columns=项目,列,写法,算作",
     ),
     "category-unstated": Wording(
-        N_("这一笔像是「{category}」，但类别没有这样写，网页会把它算进收支"),
+        N_("这一笔像是「{category}」，但类别没有这样写，收支可能算错"),
         N_("请在「类别」一列写上它的类别；借款、押金、代收代付不算收支"),
         "warning",
         example="finance/2026-10.csv 第 3 行「类别」 | category=借入款",

@@ -72,8 +72,8 @@ def _records(
         # A part stands below the row that it is a part of.
         for last in sorted(lines, key=lambda one: not (one.is_sum and lines[0].is_part)):
             label = total if last.is_sum else f"{OF_WHICH}：{last.label}" if last.is_part else last.label
-            yield record(
-                last, word, label, written(last.amount, schema.field_named(names[-1])) or str(last.amount)
-            )
+            amount = written(last.amount, schema.field_named(names[-1])) or str(last.amount)
+            is_summed = lines[-1].is_sum and not last.is_sum
+            yield replace(record(last, word, label, amount), is_summed=is_summed, has_balance=kind == CLOSING)
         if last and (not lines[-1].is_sum if lines else kind == CLOSING and kinds[OPENING]):
             yield record(last, word, total, "")

@@ -22,7 +22,7 @@ from generator._internal.desk.web.views.proof_view import SumsView, proof_of
 from generator._internal.desk.web.views.row_choices import choices_made, row_of
 from generator._internal.desk.web.views.upload_view import (
     ALLOWED_ANSWERS,
-    UNSURE_CATEGORY,
+    CATEGORY_DOUBTS,
     Tab,
     is_about_identity,
     unsure_categories,
@@ -163,7 +163,9 @@ def _about_tables(
             and offer.record.left_to_link
             and any(one.role == "link" for one in offer.choices)
         }
-        for record, summary in unsure_categories(tab, table) if table.state != ImportState.SAME else ():
+        for record, summary, likely in (
+            unsure_categories(tab, table) if table.state != ImportState.SAME else ()
+        ):
             # The answer is stored under the wording in the sheet, which a masked summary no longer has.
             is_masked = upload.masks_names and "某某" in summary
             if (
@@ -173,7 +175,7 @@ def _about_tables(
                 and not hides(summary)
             ):
                 entry = _entry(table, record, summary)
-                entry = replace(entry, category=_likely_category(tab, record) or entry.category)
+                entry = replace(entry, category=likely or entry.category)
                 yield wording_of(summary), Question(Topic.CATEGORY, tab, record.row + 1, entry=entry)
         for offer in table.links:
             record = offer.record
@@ -225,9 +227,9 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
     category, lead = (table.draft.item.schema.name_of(role) or "" for role in ("category", "lead"))
     answered = {text for column, text in upload.values if column == category}
     unsure = {
-        (one.file or table.file, one.sheet, one.finding.place.line)
+        (one.file or table.file, one.sheet, row_of(one.cell))
         for one in table.findings
-        if one.finding.code == UNSURE_CATEGORY
+        if one.finding.code in CATEGORY_DOUBTS
     }
     offers = [offer for offer in table.links if not offer.is_earlier]
     linked = {_place(offer.record) for offer in offers}
@@ -241,11 +243,6 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
     # Confirming last month's choice must not crowd out a new question.
     new = [place for place in map(_place, guesses) if place not in recalled]
     return recalled.union(new[:MOST_QUESTIONS])
-
-
-def _likely_category(tab: Tab, record: Record) -> str:
-    guesses = (one.finding for one in (*tab.findings, *tab.read_back) if one.finding.code == UNSURE_CATEGORY)
-    return next((str(one.facts["likely"]) for one in guesses if one.place.line == record.row + 1), "")
 
 
 def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[Question]:

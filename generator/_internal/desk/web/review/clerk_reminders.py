@@ -21,11 +21,11 @@ from generator._internal.tables.cell_findings import CellFinding
 
 _OMITTED, _AND = "…", "、"
 _LISTED = 30
-# These ask nothing of anybody.
-_FOR_THE_CLERK = frozenset({"sheet-personal-column"})
+# These ask nothing of the reviewer.
+_FOR_THE_CLERK = frozenset({"sheet-personal-column", "sheet-scheme-withheld"})
 # Placeholders that say where or how many.
 _POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
-# This one holds only words of the schema.
+# Our own sentence around the fact ``likely``.
 _GUESS = "guess"
 _POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
 _NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
@@ -54,7 +54,7 @@ def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[t
         index = indexes.get((file, found.sheet, re.sub("^[A-Z]+", "", found.cell)))
         is_of_row = index is not None and not found.is_read_back
         cells = records[index].cells if index is not None and is_of_row else {}
-        text = without_contents(found.finding, (*columns, *PARTY_HEADER), cells)
+        text = without_contents(found.finding, (*columns, *PARTY_HEADER, *draft.item.natures), cells)
         if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
             text = _("{row}：{request}").format(row=place, request=text)
         rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
@@ -91,14 +91,15 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
 
     def filled(placeholder: re.Match[str]) -> str:
         value = str(finding.facts.get(placeholder[1], ""))
-        parts = value.split(_AND)
+        parts = str(finding.facts.get("likely") if placeholder[1] == _GUESS else value).split(_AND)
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
-        if value and (is_position or placeholder[1] == _GUESS or all(part in columns for part in parts)):
+        if value and (is_position or all(part in columns for part in parts)):
             return value
         return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
 
     wording = WORDING.get(finding.code)
     text = re.sub(r"\{(\w+)[^}]*\}", filled, _(wording.message)) if wording else ""
+    text = text.replace(f"「{_OMITTED}」", _("（见原表）"))
     return text if text.strip(_OMITTED) else _("程序提醒过编制的人，请对照原件看一看")
 
 

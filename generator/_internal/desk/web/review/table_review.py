@@ -205,10 +205,11 @@ def review_of(
     if is_alone:
         resource = replace(resource, findings=())
     package, today = village.checked_village.package, village.checked_village.as_of
+    names = names_text(item, location.slug, lines_of(package, location), today)
     has_entries = summary is not None and summary.income_count + summary.expense_count > 0
     return TableReview(
         location.title,
-        () if equations else sentences,
+        () if equations else tuple(one for one in sentences if one != names),
         equations,
         (summary.income_count, summary.expense_count) if summary is not None and has_entries else (),
         election,
@@ -216,7 +217,7 @@ def review_of(
         tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
         checked=opening.checked,
         doubted=opening.doubted,
-        names=names_text(item, location.slug, lines_of(package, location), today),
+        names=names,
         unchecked=opening.unchecked,
         rows=rows,
         unusual=unusual_in(

@@ -111,7 +111,10 @@ def _form(
             if table.entry and (stated := table.draft.footer).posted_from
         ],
         earlier=_continued_form(context, imported),
-        has_list=any(table.draft.item.is_private for table in imported.tables),
+        has_list=any(
+            one.draft.item.is_private and not one.draft.item.withholds(one.draft.slug)
+            for one in imported.tables
+        ),
         problem=problem,
         attached=_attached(imported.upload),
         meanwhile=changes_since(context, imported.upload, request.form.get("version", ""))

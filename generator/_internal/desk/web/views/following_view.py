@@ -14,6 +14,7 @@ from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.review.earlier_submissions import earlier_notices, paths_of, rival_notices
 from generator._internal.desk.web.views.questioned_rows import questioned_rows
 from generator._internal.desk.web.views.submission_view import changes_of_submission
+from generator._internal.desk.web.views.upload_view import CATEGORY_DOUBTS
 from generator._internal.importer.write.later_tables import BrokenTable, broken_by
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -22,7 +23,13 @@ from generator._internal.model.resource import Package, RegisterKind
 
 _LISTED_CHANGES = 5
 
-_SAID_AGAIN = ("sheet-receipts-moved", "sheet-receipts-alike", "sheet-parties-public", "sheet-parties-lost")
+_SAID_AGAIN = (
+    "sheet-receipts-moved",
+    "sheet-receipts-alike",
+    "sheet-parties-public",
+    "sheet-parties-lost",
+    "sheet-scheme-withheld",
+)
 
 
 @frozen
@@ -47,7 +54,7 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     """Return what a clerk must know before submitting an upload, whatever its kind."""
     findings = [found.finding for table in imported.tables for found in table.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
-    doubt = _("第 {row} 行像是「{category}」，还没有回答，现在算在收支里。审核的人也会看到。")
+    doubt = _("第 {row} 行像是「{category}」，还没有回答，收支可能算错。审核的人也会看到。")
     weighty = (finding for finding in findings if finding.code in _SAID_AGAIN)
     notices = [
         *upload_notices(imported),
@@ -58,7 +65,7 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
         *(
             OtherTableNotice(doubt.format(row=one.place.line, category=one.facts["likely"]))
             for one in findings
-            if one.code == "sheet-category-unsure" and one.facts["likely"]
+            if one.code in CATEGORY_DOUBTS and one.facts["likely"]
         ),
         *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),
         *map(OtherTableNotice, rival_notices(context, paths_of(imported))),

@@ -15,18 +15,12 @@ from generator._internal.desk.web.uploads import Upload
 from generator._internal.formats.cells.grid import BLANK, Grid
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.given_figures import names_of
-from generator._internal.importer.prove.verdict import TableSums, Witness, money
+from generator._internal.importer.prove.verdict import TableSums, money
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.rows.row_records import Record
-
-_WITNESSES = {
-    Witness.TOTALS: N_("表上的合计"),
-    Witness.BALANCE: N_("表上的结余"),
-    Witness.GIVEN: N_("存折或付款单上的数"),
-}
 
 
 @frozen
@@ -96,11 +90,8 @@ def changes_only_receipts(table: ImportedTable) -> bool:
 
 def status_of(table: ImportedTable, upload: Upload) -> str:
     """Return 已核对 and by what, or 未核对 and why, in words that suit the clerk and the reviewer."""
-    if table.is_proved:
-        by = _("、").join(_(_WITNESSES[witness]) for witness in table.verdict.witnesses)
-        return _("已核对：与{witnesses}相符").format(witnesses=by)
-    if any(sums.differs for sums in table.verdict.tallies):
-        return _("未核对：与存折或付款单上的数不同")
+    if table.is_proved or any(sums.differs for sums in table.verdict.tallies):
+        return table.verdict.status(N_("存折或付款单上的数"))
     if changes_only_receipts(table):
         return _("数目没有改，只动了票据")
     if upload.is_taken_up and table.verdict.tallies:

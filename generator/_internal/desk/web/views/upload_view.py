@@ -20,6 +20,7 @@ from generator._internal.desk.web.import_cache import (
 from generator._internal.desk.web.uploads import TableHints, Upload
 from generator._internal.desk.web.views.diff_view import change_counts
 from generator._internal.desk.web.views.proof_view import ProofView, proof_of
+from generator._internal.desk.web.views.row_choices import row_of
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.formats.cells.grid import Grid, parse_cell_name
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -36,6 +37,7 @@ from generator._internal.tables.rows.row_records import Record
 
 PAGE_FINDINGS = 40
 UNSURE_CATEGORY = "sheet-category-unsure"
+CATEGORY_DOUBTS = (UNSURE_CATEGORY, "category-unstated")
 _STATES = {
     ImportState.NEW: (N_("新的一期"), "new"),
     ImportState.SAME: (N_("与已公开的相同，不用再交"), "same"),
@@ -273,23 +275,25 @@ def is_about_identity(finding: CellFinding) -> bool:
     return code in _IDENTITY_CODES or code.startswith(("sheet-item-", "sheet-village-", "sheet-period-"))
 
 
-def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, str]]:
-    """Yield each entry of a sheet whose category is a guess, and its summary without our citations."""
+def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, str, str]]:
+    """Yield each entry of doubtful category, its summary without our citations, and a likelier category."""
     guesses = {
-        (found.finding.place.line, found.finding.facts["value"])
+        (row_of(found.cell), found.finding.facts.get("value")): str(found.finding.facts["likely"])
         for found in (*tab.findings, *tab.read_back)
-        if found.finding.code == UNSURE_CATEGORY
+        if found.finding.code in CATEGORY_DOUBTS
     }
     category, lead = (table.draft.item.schema.name_of(role) for role in ("category", "lead"))
     if not (guesses and category and lead):
         return
     for record in table.draft.records:
         is_here = (record.file, record.sheet) == (tab.file, tab.sheet)
-        if is_here and (record.row + 1, record.cells[category]) in guesses:
+        # The checks, which doubt own words, do not quote them.
+        is_own = table.draft.item.schema.field_named(category).is_own(record.cells[category])
+        if is_here and (key := (record.row + 1, None if is_own else record.cells[category])) in guesses:
             summary = record.cells[lead]
             for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):
                 summary = summary.replace(f"（{offer.choice.name}）", "")
-            yield record, summary
+            yield record, summary, guesses[key]
 
 
 @frozen
@@ -332,7 +336,7 @@ def mapping_view(
             spellings.setdefault((finding.finding.place.column or "", text), "")
     for table in imported_tables:
         category = table.draft.item.schema.name_of("category") or ""
-        spellings |= {(category, summary): "" for _record, summary in unsure_categories(tab, table)}
+        spellings |= {(category, text): "" for _record, text, _likely in unsure_categories(tab, table)}
         for name, column in table.draft.item.schema.open_fields.items():
             own = (record for record in table.draft.records if column.is_own(record.cells[name]))
             spellings |= {(name, record.cells[name]): "" for record in own}

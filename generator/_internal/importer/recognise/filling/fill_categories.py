@@ -84,6 +84,8 @@ def fill_categories(
     column, filled = item.schema.field_named(kind), []
     for record in reading.records:
         side = _side(record, item)
+        if column.is_own(record.cells[kind]) and side:
+            record.cells[kind] = chooser.answered(record, side)
         if record.cells[kind]:
             lines = sources.words() if column.is_own(record.cells[kind]) else ()
             meant = standard_word(item, column, record.cells[kind], side, lines)
@@ -179,6 +181,15 @@ class _CategoryChooser:
         is_typed = self._grid is not None and (record.row, self.place(record)) in self._grid.typed
         if side and is_typed and word not in opening_words(self._item.schema):
             self._learn(record, side, word)
+
+    def answered(self, record: Record, side: str) -> str:
+        """Return an entry's own word, or the category that the clerk gave its summary beside that word."""
+        word, wording = record.cells[self._category], wording_of(record.cells[self._summary_column])
+        key = f"{wording}|{word}"
+        if wording not in ("", wording_of(word)) and (given := self._given.get(wording, "")) in self._allowed:
+            self._answers.learn(self._topic(side), key, given)
+            return given
+        return self._answers.answer(self._topic(side), key) or word
 
     def choose(self, record: Record, side: str) -> tuple[str, bool]:
         """Return a record's category, and whether it is more than a guess."""

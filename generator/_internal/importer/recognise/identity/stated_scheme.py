@@ -60,6 +60,13 @@ def by_scheme(
         yield _named(part, own, grid, sheet), own
 
 
+def titled_slug(titles: Sequence[str], item: DisclosureItem, sheet: SheetContext) -> str:
+    """Return the slug of the scheme that the titles or the file's name state, or ""."""
+    texts = (*titles, sheet.stem) if item.open_schemes else ()
+    names = (name_in(text, item, sheet.context.directory, is_title=text in titles) for text in texts)
+    return _slug(next(filter(None, names), ""), item)
+
+
 def repeats(draft: ParsedTable, stored: Resource) -> bool:
     """Return whether most rows of a list are those of a ``stored`` one; of an expired one, its totals."""
     person, amount = map(draft.item.schema.name_of, ("person", "amount"))

@@ -13,6 +13,7 @@ from generator._internal.importer.recognise.import_context import SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable, date_field
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period
+from generator._internal.model.schemes import spelt_name
 from generator._internal.model.village import Village
 from generator._internal.tables.answers import TableTime
 from generator._internal.tables.rows.row_records import Record
@@ -39,7 +40,9 @@ def with_whole_year(
     if year is None or time.span != (year.start, year.end) or not item.yearly or not item.period_kind:
         return time
     stored = (sheet.context.stored(village, item, part) for part in year.parts(item.period_kind) if village)
-    if sheet.name.period == year or (slug in item.yearly and not any(slug in slugs for slugs in stored)):
+    # Of a scheme under its own name we know no cadence but what its title says.
+    is_yearly = slug in item.yearly or bool(spelt_name(slug))
+    if sheet.name.period == year or (is_yearly and not any(slug in slugs for slugs in stored)):
         return TableTime(year, None, year.start.year)
     return time
 
