@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.diff.compare_snapshots import SnapshotDiff, compare_states
 from generator._internal.diff.file_diff import FileChanges, compare_versions
+from generator._internal.diff.snapshots import Snapshot
 from generator._internal.records.record_path import parse_record_path
 from tests.support.sample import ROOT
 
@@ -114,3 +116,17 @@ def test_a_column_that_no_page_shows_is_in_no_difference(config: CountyConfig, b
 
     assert "1000.00" in told and "刘某" not in told
     assert not changed(config, LEDGER, text.encode(), text.replace("刘", "王").encode())
+
+
+def between(config: CountyConfig, *states: dict[str, str]) -> SnapshotDiff:
+    before, after = (Snapshot("", own, {k: text.encode() for k, text in own.items()}.get) for own in states)
+    return compare_states(before, after, config, {})
+
+
+def test_a_statement_is_summed_by_side_without_balances_and_totals(config: CountyConfig):
+    text = "项目,金额\n期初余额,1000\n补助收入,300\n收入合计,300\n管理费用,200\n支出合计,200\n"
+
+    assert between(config, {}, {LEDGER: text}).money == {
+        ("收入", "元"): (300, 300),
+        ("支出", "元"): (200, 200),
+    }

@@ -154,3 +154,10 @@ def test_a_year_in_a_title_and_one_in_its_note_are_no_account():
     page = b"<a>Accounts for 2025<small>2025, months 10 to 12</small></a>"
 
     assert LeakScanner().scan("a.html", read_file("a.html", page), is_content=False) == []
+
+
+@pytest.mark.parametrize("name", ["a.md", "a.txt"])
+def test_a_text_is_rewritten_in_nothing_but_the_name(name: str):
+    text = "# 村规民约\r\n\r\n**第一条** 慰问**李四**患癌症。\r\n"
+
+    assert masked_file(name, text.encode(), nothing_allowed) == text.replace("李四", "某某").encode()

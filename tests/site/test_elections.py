@@ -135,10 +135,19 @@ def test_a_second_round_gets_neither_the_day_nor_the_turnout_of_the_first(county
     rows = "{轮次: 1, 姓名: 甲春, 得票: 40, 结果: 否}, {轮次: 2, 姓名: 甲春, 得票: 95, 结果: 是}"
     county.put("election/2026-04-18.yaml", f"选举日: 2026-04-18\n参加投票: 90\n职务: 主任\n候选人: [{rows}]")
 
-    assert lead(county) == "2026年投票，1人当选：主任甲春。"
+    assert lead(county) == "2026年4月18日起投票，1人当选：主任甲春。"
 
 
 def test_a_tally_without_results_claims_no_outcome(county: SmallCounty):
     county.put("election/2026.csv", "姓名,职务,应选,得票\n甲春,主任,1,60\n")
 
     assert lead(county) == "2026年投票，得票已公布。"
+
+
+def test_too_many_votes_are_reported_in_their_own_round(county: SmallCounty):
+    rows = "1,主任,甲春,40,90\n1,主任,乙夏,30,90\n2,主任,甲春,60,80\n2,主任,乙夏,30,80\n"
+    county.put("election/2026-04-18.csv", f"轮次,职务,姓名,得票,参加投票\n{rows}")
+
+    (error,) = county.book().items["election"][0].errors
+
+    assert (error.code, error.place.line) == ("ballots-ceiling", 4)

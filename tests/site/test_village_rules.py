@@ -128,3 +128,10 @@ def test_undated_markdown_is_shown_as_text_without_a_day(county: SmallCounty):
 
     assert page.description.startswith("现行村规民约是2026年版，共1条。")
     assert "&lt;u&gt;扫路" in page.content
+
+
+def test_two_editions_of_one_year_have_different_names(county: SmallCounty):
+    adopt(county, "[扫路。]")
+    county.put("village_rules/2026年9月修订.md", "第一条 拴狗。\n")
+
+    assert home_fact(county.book(TODAY))[0] == "2026年9月版，共1条"

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 from dataclasses import replace
 from decimal import Decimal
+from operator import itemgetter
 
+from generator._internal.checks.arithmetic.balances import PeriodBalance
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.diff.balance_changes import (
     BalanceChange,
@@ -19,6 +21,7 @@ from generator._internal.diff.text_table import ZERO, TextTable, are_readable, c
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
+from generator._internal.model.table import OF_WHICH
 
 MONEY_ROLES = ("income", "expense", "amount")
 _AMOUNT_ROLES = (*MONEY_ROLES, "opening", "balance", "closing")
@@ -51,6 +54,24 @@ class ManualChanges:
     followed: int = 0
     renumbered: tuple[CellChange, ...] = ()
     unreadable: int = 0
+    # Of a statement: which rows are income, expense, balances and totals.
+    statement: PeriodBalance | None = None
+
+    def counted(self, difference: TableDiff) -> ManualChanges:
+        """Return these changes without the balances, totals and parts that came or went beside entries."""
+        if (check := self.statement) is None:
+            return self
+        names = difference.columns.names
+        kind, label = names.index(check.kind), names.index(check.label)
+        side = itemgetter(kind, *(names.index(name) for name in check.by if name in names))
+
+        def entries(rows: tuple[RowAt, ...]) -> tuple[RowAt, ...]:
+            flows = [row for row in rows if row.cells[kind] in (check.income, check.expense)]
+            flows = [row for row in flows if not row.cells[label].startswith(OF_WHICH)]
+            totals = {(side(row.cells), check.total) for row in flows if row.cells[label] != check.total}
+            return tuple(row for row in flows if (side(row.cells), row.cells[label]) not in totals) or rows
+
+        return replace(self, added=entries(self.added), removed=entries(self.removed))
 
     def by_line(self) -> list[tuple[str, RowAt, tuple[CellChange, ...]]]:
         """Return each row with what became of it ("removed", "changed", "added") and its changed cells."""
@@ -87,6 +108,8 @@ def find_manual_changes(
             manual = replace(manual, effects=() if unreadable else effects_of(old, new))
         if total := item.check(Total):
             manual = _without_totals(manual, difference, total)
+        if (check := item.check(PeriodBalance)) and {check.kind, check.label} <= {*difference.columns.names}:
+            manual = replace(manual, statement=check)
     return replace(manual, moves=tuple(amount_changes(manual, difference, schema)), unreadable=unreadable)
 
 
@@ -179,20 +202,20 @@ def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) 
 def amount_changes(
     manual: ManualChanges, difference: TableDiff, schema: TableSchema
 ) -> Iterator[AmountChange]:
-    """Yield the change of each money column that ``manual`` touches."""
-    sums: dict[str, list[Decimal]] = {}
-    present: list[RowAt | RowChange] = [*manual.added, *manual.changed]
-    rows = [(row, 1) for row in present]
-    rows += [(row, -1) for row in manual.removed]
-    for row, sign in rows:
-        for name, was, now in _money_cells(row, difference, schema):
-            total = sums.setdefault(name, [ZERO, ZERO])
-            total[0] += sign * (now - was)
-            total[1] += abs(now - was)
+    """Yield the change of each money column that ``manual`` touches; in a statement, of each kind of row."""
+    manual, names = manual.counted(difference), difference.columns.names
+    steps: dict[str, dict[str, list[Decimal]]] = {field.name: {} for field in schema.fields}
+    for rows, sign in ((manual.added, 1), (manual.changed, 1), (manual.removed, -1)):
+        for row in rows:
+            cells = row.cells if isinstance(row, RowAt) else row.after.cells
+            kind = cells[names.index(check.kind)] if (check := manual.statement) else ""
+            is_known = check and kind in (check.opening, check.income, check.expense, check.closing)
+            for name, was, now in _money_cells(row, difference, schema):
+                steps[name].setdefault(kind if is_known else name, []).append(sign * (now - was))
     for field in schema.fields:
-        if field.name in sums and sums[field.name][1]:
-            net, moved = sums[field.name]
-            yield AmountChange(field.name, field.unit, net, moved)
+        for name, own in steps[field.name].items():
+            if any(own):
+                yield AmountChange(name, field.unit, sum(own, ZERO), sum(map(abs, own), ZERO))
 
 
 def _money_cells(

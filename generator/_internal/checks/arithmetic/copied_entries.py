@@ -1,26 +1,45 @@
-"""Finds an entry that stayed behind when last month's file was copied for this month's."""
+"""Finds an entry that stayed behind when one file of a ledger was copied for another."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterable, Iterator
 
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 
-_ROLES = ("date", "lead", "income", "expense")
+_ROLES, _OF_BOOK = ("date", "lead", "income", "expense"), ("entity", "account", "voucher")
 
 
-def copied_entries(resource: Resource, earlier: Resource | None) -> Iterator[Finding]:
-    """Yield an error for each entry from before the period that the ``earlier`` table has too."""
-    table = resource.table
-    names = tuple(table.schema.name_of(role) or "" for role in _ROLES)
-    if earlier is None or not all(names) or earlier.table.schema is not table.schema:
+def copied_entries(
+    resource: Resource, earlier: Resource | None, ledgers: Iterable[Resource], shown: Container[Resource]
+) -> Iterator[Finding]:
+    """Yield an error for each entry that the ``earlier`` table has too, or another of the same period."""
+    table, start = resource.table, resource.period.start
+    names = [table.schema.name_of(role) or "" for role in _ROLES]
+    if not all(names):
         return
-    if not any(day and day < resource.period.start for day in table.column(names[0])):
+    if earlier and any(day and day < start for day in table.column(names[0])):
+        yield from _shared(resource, earlier, names)
+    for other in ledgers if resource.position else ():
+        # Two files that both have a name of their own, as those of two groups do, are two books.
+        is_apart = all(one.slug and not one.slug.isdecimal() for one in (resource, other))
+        if other is resource or other.period != resource.period or is_apart:
+            continue
+        unstated = {None, *table.unstated, *other.table.unstated}
+        book = [name or "" for name in map(table.schema.name_of, _OF_BOOK) if name not in unstated]
+        found = list(_shared(resource, other, names + book))
+        # The copy is the one that was not published, or else the later.
+        if found and (other not in shown, other.slug) < (resource not in shown, resource.slug):
+            yield from found
+
+
+def _shared(resource: Resource, other: Resource, names: list[str]) -> Iterator[Finding]:
+    if other.table.schema is not resource.table.schema:
         return
-    lines = dict(zip(earlier.table.keys(names), earlier.table.lines, strict=True))
-    for entry, line in zip(table.keys(names), table.lines, strict=True):
-        day, _summary, *amounts = entry
-        if entry in lines and any(amounts) and day and day < resource.period.start:
-            place = Place(resource.path, line)
-            yield Finding.of("row-copied", place, period=earlier.period.title, line=lines[entry])
+    lines = dict(zip(other.table.keys(names), other.table.lines, strict=True))
+    for entry, line in zip(resource.table.keys(names), resource.table.lines, strict=True):
+        day, _summary, income, expense, *_book = entry
+        is_suspect = day and (day < resource.period.start or other.period == resource.period)
+        if entry in lines and (income or expense) and is_suspect:
+            period = other.as_part(other.period.title)
+            yield Finding.of("row-copied", Place(resource.path, line), period=period, line=lines[entry])

@@ -158,7 +158,8 @@ def _complete_item(
         completed = _completed(resource, amounts)
         if resource.item.has_check(RunningBalance):
             completed = books[resource.slug].explained(completed, openings)
-        repeated = (*repeated_balances(resource, amounts), *copied_entries(resource, last.get(resource.slug)))
+        copied = copied_entries(resource, last.get(resource.slug), resources, shown)
+        repeated = (*repeated_balances(resource, amounts), *copied)
         last[resource.slug] = resource
         doubts = (*repeated, *unnamed_transfers(resource))
         if doubts and resource in shown:

@@ -241,11 +241,11 @@ def seat_findings(
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     names, rounds = role_names(resource.parts[check.results]), resource.parts[check.rounds]
     post, line = "、".join(dict.fromkeys(row["post"] or "" for row, _line in entries)), entries[0][1]
-    place = Place(resource.path, line, names["votes"])
     for count, _count_line in by_role(rounds):
-        votes = sum(row["votes"] for row, _line in entries if row["round"] == count["round"])
-        ceiling = ceiling_of(rounds, count)
-        if ceiling is not None and votes > ceiling.most * seats:
+        own = [(row, line) for row, line in entries if row["round"] == count["round"]]
+        votes, ceiling = sum(row["votes"] for row, _line in own), ceiling_of(rounds, count)
+        if own and ceiling is not None and votes > ceiling.most * seats:
+            place = Place(resource.path, own[0][1], names["votes"])
             counts = {"seats": seats, "votes": votes, "whole": ceiling.name, "valid": ceiling.most}
             yield Finding.of("ballots-ceiling", place, post=post, **counts)
     elected = sum(row["outcome"] == check.elected for row, _line in entries)

@@ -13,8 +13,6 @@ from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.redact.mask_files import masked_file
 from generator._internal.system.atomic_write import write_atomic
 
-_DATA_SUFFIXES = (".csv", ".yaml", ".yml")
-
 
 @click.command(help=N_("把文件里和疾病、救助、孩子写在一起的姓名改成「某某」，别的不动"))
 @click.argument(
@@ -28,9 +26,7 @@ def mask(files: tuple[Path, ...]) -> None:
         root = county_around(path.parent) or path.parent
         is_allowed = load_allowances(root).of_file(path.relative_to(root).as_posix(), day)
         content = path.read_bytes()
-        masked = (
-            masked_file(path.name, content, is_allowed) if path.suffix.lower() in _DATA_SUFFIXES else None
-        )
+        masked = masked_file(path.name, content, is_allowed)
         if masked is None:
             needs_manual_edit = True
             click.echo(_("{file}：没法自动改写，请打开文件，把姓名改成「某某」").format(file=file), err=True)

@@ -96,6 +96,8 @@ def deleted_measure(correction: Correction) -> str:
         return ""
     if item.layout == "ledger":
         return _("每一笔收入、支出都加在一起；内部转账的转出、转入也各算一笔")
+    if any(table.entered.statement for table in correction.gone.tables):
+        return _("收入和支出加在一起")
     return _row_measure()
 
 

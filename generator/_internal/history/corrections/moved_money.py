@@ -161,7 +161,7 @@ def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decim
 
 
 def _manual_amount(table: TableChange) -> Decimal:
-    manual, fields = table.entered, table.schema.fields
+    manual, fields = table.entered.counted(table.difference), table.schema.fields
     money = _sums(fields)
     # A new row of a ledger moves its amount, not the balance beside it.
     amounts = _sums(field for field in fields if field.role in MONEY_ROLES) or money

@@ -277,7 +277,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "row-copied": Wording(
         N_("这一笔和{period}的第 {line} 行日期、摘要、金额都相同，会算两遍"),
-        N_("是从上一期的表里留下的，请删去这一行；是本期另外一笔的，请改正日期"),
+        N_("是从那张表抄来的，请删去；是另外一笔的，请改正日期，或在摘要里写明区别"),
         example="finance/2026-02.csv 第 2 行 | period=2026年1月 | line=3",
     ),
     "shown-withdrawn": Wording(

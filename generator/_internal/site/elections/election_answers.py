@@ -245,10 +245,12 @@ def _term(village_data: VillageData, team: Team) -> str:
 
 
 def _dated_kind(vote: Vote) -> str:
-    """Return when a vote was, and of which kind; rounds on several days are dated by the year."""
+    """Return when a vote was, and of which kind; rounds on several days have no day in common."""
     is_one_day = vote.is_dated and len({row["date"] for row in vote.rounds}) < 2
     when = day(vote.day) if is_one_day else _("{year}年").format(year=vote.resource.period.start.year)
     kind = None if vote.recalls else vote.head.get("kind")
+    if not (is_one_day or kind) and (vote.rounds[0]["day"] or vote.resource.period.kind == "day"):
+        return _("{day}起投票").format(day=day(vote.rounds[0]["date"]))
     return _on(when, kind) if kind else _("{day}投票").format(day=when)
 
 

@@ -47,9 +47,12 @@ def current_edition(village_data: VillageData) -> Edition | None:
     return next((one for one in editions if one and one.replaced_by is None), None)
 
 
-def edition_name(resource: Resource) -> str:
-    """Return 2026年版."""
-    return _("{year}年版").format(year=resource.period.start.year)
+def edition_name(village_data: VillageData, resource: Resource) -> str:
+    """Return 2026年版, or 2026年11月版 where the year has several."""
+    year, series = resource.period.start.year, village_data.items[resource.item.name]
+    if sum(one.slug == resource.slug and one.period.start.year == year for one in series) > 1:
+        return _("{period}版").format(period=resource.period.title)
+    return _("{year}年版").format(year=year)
 
 
 def edition_note(village_data: VillageData, resource: Resource) -> str:
@@ -66,7 +69,7 @@ def home_fact(village_data: VillageData) -> tuple[str, str, str] | None:
         return None
     resource = edition.resource
     second = next(_remarks(village_data, edition), _since(resource)).rstrip("。.")
-    return _sized(edition), second, village_data.resource_url(resource)
+    return _sized(village_data, edition), second, village_data.resource_url(resource)
 
 
 def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
@@ -80,13 +83,15 @@ def edition_answer(village_data: VillageData, edition: Edition) -> Answer:
     if edition.replaced_by:
         question, asked = _("以前的版本"), ()
         sentence = _("{edition}{rules}已停用，请看{newer}。").format(
-            edition=edition_name(resource), rules=rules, newer=edition_name(edition.replaced_by)
+            edition=edition_name(village_data, resource),
+            rules=rules,
+            newer=edition_name(village_data, edition.replaced_by),
         )
     else:
         is_sure = not edition.is_coming and not any(one.is_held_back for one in edition.later)
         question = _("现行{rules}").format(rules=rules) if is_sure else rules
         wording = _("现行{rules}是{edition}。") if is_sure else _("{rules}{edition}。")
-        facts = _("，").join(filter(None, (_sized(edition), _since(resource))))
+        facts = _("，").join(filter(None, (_sized(village_data, edition), _since(resource))))
         sentence = wording.format(rules=rules, edition=facts)
     return Answer(
         item=item.name,
@@ -111,8 +116,11 @@ def _has_begun(village_data: VillageData, resource: Resource) -> bool:
     )
 
 
-def _sized(edition: Edition) -> str:
-    name, count = edition_name(edition.resource), sum(bool(one.label) for one in edition.articles)
+def _sized(village_data: VillageData, edition: Edition) -> str:
+    name, count = (
+        edition_name(village_data, edition.resource),
+        sum(bool(one.label) for one in edition.articles),
+    )
     return _("{edition}，共{count}条").format(edition=name, count=count) if count else name
 
 
@@ -127,4 +135,4 @@ def _remarks(village_data: VillageData, edition: Edition) -> Iterator[str]:
     yield from change_remarks(village_data, edition.resource)
     for later in edition.later:
         state = _("待更正") if later.is_held_back else _since(later) or _("尚未施行")
-        yield _("另有{edition}，{state}。").format(edition=edition_name(later), state=state)
+        yield _("另有{edition}，{state}。").format(edition=edition_name(village_data, later), state=state)

@@ -76,7 +76,7 @@ def statute_view(village_data: VillageData, resource: Resource) -> StatuteView |
         adopted=_adopted(resource),
         note=edition_note(village_data, resource),
         newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
-        former=edition_name(former.resource) if former else "",
+        former=edition_name(village_data, former.resource) if former else "",
         articles=tuple(
             _marked(one, was, is_stated=is_stated) if continued else MarkedArticle(one)
             for one, was in zip(articles, sources, strict=True)

@@ -154,9 +154,7 @@ def home_view(
         heading=_money_heading(village) if cards else village.name,
         subtitle=_("截至{day} · 单位：元").format(day=day(last)) if last else "",
         cards=cards,
-        ledger=ListLink(_("看每一笔"), newest.title, None, village_data.resource_url(newest))
-        if newest
-        else None,
+        ledger=_ledger_link(village_data, newest) if newest else None,
         remarks=tuple(_remarks(village_data, held_back, summaries, year)),
         recent=tuple(_recent(village_data)),
         open=tuple(missing_disclosures(village_data)),
@@ -466,3 +464,9 @@ def _overdue(village_data: VillageData) -> Iterator[ListLink]:
         yield ListLink(
             ngettext("还有 {count} 项逾期", more).format(count=more), "", None, f"{village_data.url}calendar/"
         )
+
+
+def _ledger_link(village_data: VillageData, newest: Resource) -> ListLink:
+    """Return the link beside the sums of the newest period, which are those of all its files."""
+    url = village_data.item_url(newest.item.name) if newest.position else village_data.resource_url(newest)
+    return ListLink(_("看每一笔"), replace(newest, position=0).title, None, url)
