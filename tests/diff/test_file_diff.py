@@ -118,9 +118,24 @@ def test_a_column_that_no_page_shows_is_in_no_difference(config: CountyConfig, b
     assert not changed(config, LEDGER, text.encode(), text.replace("刘", "王").encode())
 
 
+PAID = "日期,摘要,收入,支出\n2026-03-02,修路,,100\n2026-03-03,买纸,,20\n"
+
+
 def between(config: CountyConfig, *states: dict[str, str]) -> SnapshotDiff:
     before, after = (Snapshot("", own, {k: text.encode() for k, text in own.items()}.get) for own in states)
     return compare_states(before, after, config, {})
+
+
+def test_a_wrong_total_is_no_mere_spelling(config: CountyConfig):
+    assert between(config, {LEDGER: PAID}, {LEDGER: f"{PAID},合计,,120\n"}).alike == 1
+    assert between(config, {LEDGER: PAID}, {LEDGER: f"{PAID},合计,,210\n"}).refused == 1
+
+
+def test_a_second_file_of_a_period_is_in_no_sum(config: CountyConfig):
+    one, both = {LEDGER: PAID}, {LEDGER: PAID, LEDGER.replace(".csv", " 副本.csv"): PAID}
+
+    assert between(config, one, both).refused == 1
+    assert between(config, one, both).money == between(config, both, one).money == {}
 
 
 def test_a_statement_is_summed_by_side_without_balances_and_totals(config: CountyConfig):

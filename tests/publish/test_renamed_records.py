@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import shlex
 import shutil
@@ -10,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.records.shown_files import ShownFiles
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.privacy.files import workbook
@@ -37,7 +40,7 @@ def kinds(county: ShownCounty) -> list[str]:
 
 
 def assert_proved(county: ShownCounty) -> None:
-    assert "全部相符" in county.run("verify", county.www / "current")
+    assert "全部相符" in county.run("verify", "--all", county.www / "current")
     pages = [*county.www.glob("current/*"), *(county.root / "site").rglob("*")]
     assert [page for page in pages if page.is_file() and WORDS.encode() in page.read_bytes()] == []
 
@@ -74,8 +77,8 @@ def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
 def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "1000.00", "1OOO")
-    county.publish()
 
+    assert f"{FREE} 的改动有错误" in county.publish()
     assert "1000.00" in county.served(DOWNLOAD)
     assert county.told() == []
     assert_proved(county)
@@ -203,3 +206,67 @@ def test_the_command_for_a_workbook_works(county: ShownCounty):
 
     assert "1100.00" in (county.root / AUGUST).read_text("utf-8")
     assert_proved(county)
+
+
+SUMS = "项目,金额\n期初余额,1000\n补助收入,300\n收入合计,300\n管理费用,200\n支出合计,200\n"
+
+
+def restore_schema(county: ShownCounty, name: str) -> None:
+    county.git("checkout", county.git("rev-list", "--max-parents=0", "HEAD"), f"schemas/{name}.yaml")
+
+
+@pytest.mark.parametrize(
+    ("host", "guest", "text", "whole"),
+    [
+        ("finance", "finance_summary", SUMS, "530.00"),
+        ("subsidy", "subsidy_totals", "补贴项目,户数,金额\n油菜补贴,3,200\n", "230.00"),
+    ],
+    ids=["statement", "totals"],
+)
+def test_sums_keep_their_history_in_either_folder(county: ShownCounty, host, guest, text, whole):
+    restore_schema(county, guest)
+    for folder, amount in ((host, "200"), (host, "210"), (guest, "210"), (host, "230")):
+        county.write(file := f"{VILLAGE}/{folder}/2026年第1季度.csv", text.replace("200", amount))
+
+        assert "撤下" not in county.publish()
+        assert "撤" not in county.served("index.html")
+        assert kinds(county) == ["改动"] * ("200", "210", "230").index(amount)
+        assert_proved(county)
+        county.git("rm", file)
+    county.publish()
+
+    assert sorted(money for _title, _kind, money in county.told()) == ["10.00", "20.00", whole]
+
+
+def test_the_command_for_a_ledger_beside_a_statement_corrects_neither(county: ShownCounty):
+    restore_schema(county, "finance_summary")
+    for amount in ("200", "210"):
+        county.write(f"{VILLAGE}/finance/2026年9月汇总.csv", SUMS.replace("200", amount))
+        county.publish()
+    told = county.told()
+    county.write(file := f"{VILLAGE}/finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-03,买树苗,,70\n")
+
+    subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
+    county.publish()
+
+    assert "买树苗" in county.served("finance/2026-09/index.html")
+    assert county.told() == told
+    assert "210" in county.run("log", "qingshi/finance_summary/2026-09")
+    assert_proved(county)
+
+
+def test_a_copy_takes_no_published_ledger_offline(county: ShownCounty):
+    county.git("mv", AUGUST, AUGUST.replace(".csv", "--2.csv"))
+    county.publish()
+    county.write(AUGUST, LEDGER.replace("50000", "40000"))
+
+    found = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
+
+    assert [one["file"] for one in found if one["code"] == "row-copied"] == [AUGUST]
+
+
+def test_a_shown_table_counts_as_shown_in_another_folder(county: ShownCounty):
+    shown, digest = ShownFiles(county.root / LOG), hashlib.sha256(LEDGER.encode()).hexdigest()
+
+    assert shown.has(AUGUST.replace("finance", "finance_summary"), digest)
+    assert not shown.has(AUGUST.replace("qingshi", "zhuyuan"), digest)

@@ -137,7 +137,7 @@ def test_a_deleted_record_and_one_that_an_error_holds_back_are_named(county: Hoo
     said = publish(county)
 
     assert f"撤下了 1 份公开过的记录，写进更正记录：{AUGUST}" in said
-    assert "公开过的 zhuyuan/finance/2026-08.csv 现在有错误" in said
+    assert "/zhuyuan/finance/2026-08.csv 现在有错误" in said
     assert "金额共 1,000.00 元" in county.page("qingshi/corrections/index.html")
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import hashlib
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import field, replace
 from decimal import Decimal
 from enum import StrEnum
@@ -14,15 +15,19 @@ from generator._internal.diff.file_diff import (
     TableChange,
     compare_versions,
     count_followers,
+    wrong_total,
 )
 from generator._internal.diff.manual_changes import AmountChange, largest_of, weight_of
 from generator._internal.diff.redaction import redact_difference, redact_manual_changes, redact_table
 from generator._internal.diff.snapshots import Snapshot
 from generator._internal.diff.table_diff import RowAt
-from generator._internal.diff.text_table import ZERO
+from generator._internal.diff.text_table import ZERO, CompareProblem
+from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
+from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.records.record_path import RecordPath, parse_record_path
+from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.stored_files import record_key
 from generator._internal.system.relative_paths import is_below
 
@@ -116,7 +121,8 @@ class SnapshotDiff:
         changes = []
         for file in self.files:
             for table in file.changes.tables:
-                for index, row in enumerate(largest_of(table.entered, table.difference, table.schema)):
+                counted = table.entered.counted(table.difference)
+                for index, row in enumerate(largest_of(counted, table.difference, table.schema)):
                     weight = weight_of(row, table.difference, table.schema)
                     if not weight or index >= _LARGEST:
                         break
@@ -138,9 +144,14 @@ def compare_states(
 
     ``names`` maps folders to village names, and ``renamed`` new paths to old ones.
     """
-    moved = {**_respelt(before, after), **(renamed or {})}
-    old_paths = set(moved.values())
-    paths = sorted({*after.content_ids, *(path for path in before.content_ids if path not in old_paths)})
+    shown = ShownFiles(config.root / LOG)
+    was = _standing(before, shown)
+    old_paths = set(was.values())
+    now = _standing(after, shown, old_paths)
+    moved = {new: old for new, old in (renamed or {}).items() if old in old_paths}
+    stayed = old_paths.difference(moved.values())
+    moved = {path: was[key] for key, path in now.items() if was.get(key) in stayed} | moved
+    paths = sorted({*after.content_ids, *old_paths.difference(moved.values())})
     asked = set(map(record_key, below))
     files, alike, looked_at = [], 0, 0
     for path in paths:
@@ -158,7 +169,10 @@ def compare_states(
             new is None and path in after.content_ids
         )
         subject = parse_record_path(path, config).holding(new or old)
-        file_diff = _compared(old, new, former, subject, names, MISSING if is_lost else None)
+        unread = MISSING if is_lost else None
+        if new is not None and (other := now[record_key(path)]) != path:
+            unread = FileChanges(refusal=CompareProblem(_("同一期间已有 {other}").format(other=other)))
+        file_diff = _compared(old, new, former, subject, names, unread)
         if file_diff is None:
             alike += 1
         else:
@@ -168,11 +182,18 @@ def compare_states(
     )
 
 
-def _respelt(before: Snapshot, after: Snapshot) -> dict[str, str]:
-    """Return the old path of each record whose file has another spelling or format now, by its new path."""
-    gone = {record_key(path): path for path in before.content_ids if path not in after.content_ids}
-    new = (path for path in after.content_ids if path not in before.content_ids)
-    return {path: gone.pop(record_key(path)) for path in new if record_key(path) in gone}
+def _standing(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = ()) -> dict[str, str]:
+    """Return the file that is read of each record: the ``earlier`` one, a published one, or the shortest."""
+
+    def rank(path: str) -> tuple[object, ...]:
+        digest = hashlib.sha256(snapshot.read(path) or b"").hexdigest()
+        return path not in earlier, not shown.has(path, digest), len(path), path
+
+    found: dict[str, str] = {}
+    for path in snapshot.content_ids:
+        key = record_key(path)
+        found[key] = min(found[key], path, key=rank) if key in found else path
+    return found
 
 
 def _compared(
@@ -183,7 +204,7 @@ def _compared(
     names: Mapping[str, str],
     lost: FileChanges | None,
 ) -> FileDiff | None:
-    """Return a file's diff, or None if only its bytes differ; ``lost`` stands in for missing content."""
+    """Return a file's diff, or None if only its bytes differ; ``lost`` stands in for unread content."""
     kind = (
         FileChangeKind.CHANGED
         if lost is not None
@@ -193,7 +214,7 @@ def _compared(
         if new is None
         else FileChangeKind.CHANGED
     )
-    changes = lost or compare_versions(old, new, subject, former)
+    changes = lost or compare_versions(old, new, subject, former) or wrong_total(old, new, subject)
     is_moved = record_key(former) != record_key(subject.path) and kind == FileChangeKind.CHANGED
     if not changes and kind == FileChangeKind.CHANGED and not is_moved:
         return None

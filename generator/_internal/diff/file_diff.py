@@ -108,6 +108,21 @@ def compare_versions(
     return compare_read(old, tables_by_part(after, subject, old), subject)
 
 
+def wrong_total(before: bytes | None, after: bytes | None, subject: RecordPath) -> FileChanges:
+    """Return the total that is wrong in only one of two versions; totals are not among the compared rows."""
+    if not (before and after and subject.item) or _is_of_facts(subject):
+        return FileChanges()
+    old, new = (
+        {one.message: one.place.line for one in saved.findings if one.code == "total-wrong"} if saved else {}
+        for saved in (saved_table(content, subject.schema, subject.path) for content in (before, after))
+    )
+    if old.keys() == new.keys():
+        return FileChanges()
+    return FileChanges(
+        refusal=CompareProblem(*min((new or old).items())), unread="after" if new else "before"
+    )
+
+
 def compare_read(
     old: Tables | CompareProblem, new: Tables | CompareProblem, subject: RecordPath
 ) -> FileChanges:

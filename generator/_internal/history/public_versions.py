@@ -142,8 +142,8 @@ def record_of(path: str) -> str:
 
 
 def is_same_record(path: str, other: str) -> bool:
-    """Return whether two paths have the same item, period and slug."""
-    return record_key(record_of(path)) == record_key(record_of(other))
+    """Return whether two paths in the history of one file have the same period and slug."""
+    return record_key(path.rpartition("/")[2]) == record_key(other.rpartition("/")[2])
 
 
 def is_record(path: str) -> bool:

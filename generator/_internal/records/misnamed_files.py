@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
+from dataclasses import replace
 from itertools import count
 from pathlib import Path, PurePosixPath
 
@@ -18,6 +19,7 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
 from generator._internal.model.village import Village
 from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.find_files import placed
 from generator._internal.records.source_file import SourceFile
 from generator._internal.records.standing_files import stored_records
 from generator._internal.records.stored_files import format_of
@@ -33,9 +35,8 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         advice = _rename_advice(file, item, config)
         return Finding.of("period-unknown", place, name=mask_digits(file.name), advice=advice)
     if other := stored_records(path.parent, item.formats).get(file.stem):
-        return Finding.of(
-            "period-duplicate", place, other=str(PurePosixPath(file.display_path).with_name(other.name))
-        )
+        shown = PurePosixPath(file.display_path).with_name(other.name)
+        return duplicate_finding(file, replace(file, display_path=str(shown)), config)
     advice = _("请另存为 .{suffix} 文件，只改名字是不行的").format(suffix=item.formats[0])
     if suffix in _IMPORTED:
         words = ["cunwu", "import", _from_root(file, config), "--village", village.slug, "--item", item.name]
@@ -45,18 +46,35 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
     return Finding.of("file-type", place, item=item.title, suffix=item.formats[0], advice=advice)
 
 
+def duplicate_finding(file: SourceFile, other: SourceFile, config: CountyConfig) -> Finding:
+    """Return the finding of a file that is not read because ``other`` has its period."""
+    advice = _("要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2")
+    own, guest = sorted((placed(one, config) for one in (file, other)), key=lambda one: one.item != file.item)
+    if own.item != guest.item:
+        folder = _from_root(guest, config).parent.with_name(guest.item)
+        command = _move_command(guest, folder / guest.name, config)
+        if not (config.root / folder).is_dir():
+            command = f"{_command('mkdir', folder)}; {command}"
+        advice = _("请把汇总表移到它自己的文件夹：{command}").format(command=command)
+    return Finding.of("period-duplicate", Place(file.display_path), other=other.display_path, advice=advice)
+
+
+def _move_command(file: SourceFile, new: PurePosixPath, config: CountyConfig) -> str:
+    git, old = ["git"], _from_root(file, config)
+    if file.is_private:
+        git, old, new = ["git", "-C", str(old.parent)], PurePosixPath(old.name), PurePosixPath(new.name)
+    command = _command(*git, "mv", old, new)
+    is_new = git_output(Path(file.path).parent, "ls-files", "--others", "--", f":(literal){file.name}")
+    return f"{_command(*git, 'add', old)}; {command}" if is_new else command
+
+
 def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
     path, stated = Path(file.path), _stated_period(file, item)
     period = stated or Period.holding(config.settings.disclosure_start, item.period_kind or "year")
     taken = stored_records(path.parent, item.formats)
     stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
-    old = _from_root(file, config)
-    git, new = ["git"], old.with_stem(next(stem for stem in stems if stem not in taken))
-    if file.is_private:
-        git, old, new = ["git", "-C", str(old.parent)], PurePosixPath(old.name), PurePosixPath(new.name)
-    command = _command(*git, "mv", old, new)
-    if git_output(path.parent, "ls-files", "--others", "--", f":(literal){path.name}"):
-        command = f"{_command(*git, 'add', old)}; {command}"
+    free = next(stem for stem in stems if stem not in taken)
+    command = _move_command(file, _from_root(file, config).with_stem(free), config)
     if stated:
         return _("照里面的日期，请改名：{command}").format(command=command)
     return _("请把期间写进文件名，例如是{period}的：{command}").format(period=period.title, command=command)

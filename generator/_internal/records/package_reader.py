@@ -58,16 +58,18 @@ class PackageReader:
         listing = listing or list_files(village, self._config)
         findings = list(listing.findings)
         resources: list[Resource] = []
-        seen: dict[tuple[str, str], str] = {}
+        seen: dict[tuple[str, str], SourceFile] = {}
         files = [(one, placed(one, self._config)) for one in self._records(village, listing.files, findings)]
         if len({(file.item, file.stem) for _listed, file in files}) < len(files):
             files.sort(key=lambda pair: not self._shown.online(pair[0].display_path))
         for listed, file in files:
             # The log knows a record by its folder, and the site by its item.
-            other = seen.setdefault((listed.item, file.stem), file.display_path)
+            other = seen.setdefault((listed.item, file.stem), listed)
             other = seen.setdefault((file.item, file.stem), other)
-            if other != file.display_path:
-                findings.append(Finding.of("period-duplicate", Place(file.display_path), other=other))
+            if other is not listed:
+                from generator._internal.records.misnamed_files import duplicate_finding
+
+                findings.append(duplicate_finding(listed, other, self._config))
                 continue
             resource = self._read_resource(village, file)
             if isinstance(resource, Finding):
@@ -225,15 +227,13 @@ class PackageReader:
                 findings.append(misnamed_finding(file, village, self._config))
         for twins in records.values():
             if len(twins) > 1:
+                from generator._internal.records.misnamed_files import duplicate_finding
                 from generator._internal.records.standing_files import standing_file
 
                 # The commit hook reads copies, beside which there is no log.
                 standing = standing_file(self._config.root / file.display_path for file in twins)
                 twins.sort(key=lambda file: file.name != standing.name)
-                findings += (
-                    Finding.of("period-duplicate", Place(file.display_path), other=twins[0].display_path)
-                    for file in twins[1:]
-                )
+                findings += (duplicate_finding(file, twins[0], self._config) for file in twins[1:])
             yield twins[0]
 
     def _empty_resource(self, village: Village, file: SourceFile, suffix: str) -> Resource | Finding:

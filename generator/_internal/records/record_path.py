@@ -121,6 +121,16 @@ def _with_guest(subject: RecordPath, config: CountyConfig) -> RecordPath:
     return replace(subject, guest=config.catalogue.governing(item.also_holds, subject.period))
 
 
+def in_other_folder(path: str, config: CountyConfig) -> str:
+    """Return ``path`` in the other folder in which a table of sums may lie; "" if there is none."""
+    *above, folder, name = f"/{path}".split("/")
+    versions = config.catalogue.versions
+    guest = config.catalogue.guest_of(folder) if folder in versions else None
+    hosts = (host for host, own in versions.items() if own[-1].also_holds == folder)
+    other = guest.name if guest else next(hosts, "")
+    return "/".join((*above, other, name))[1:] if other and folder in versions else ""
+
+
 def stored_subject(path: str, config: CountyConfig) -> RecordPath:
     """Return what a file of the county's work tree is about; it is opened only if its shape decides."""
     subject = parse_record_path(path, config)

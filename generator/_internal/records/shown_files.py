@@ -33,7 +33,11 @@ class ShownFiles:
     log: Path
 
     def __contains__(self, resource: object) -> bool:
-        return isinstance(resource, Resource) and (_name(resource.path), resource.sha256) in self._read().ever
+        return isinstance(resource, Resource) and self.has(resource.path, resource.sha256)
+
+    def has(self, path: str, sha256: str) -> bool:
+        """Return whether the record at ``path`` was ever shown with these bytes."""
+        return (_name(path), sha256) in self._read().ever
 
     def last(self, resource: Resource) -> str:
         """Return the SHA-256 of the version last shown; "" if none was, or these very bytes are withheld."""
@@ -61,8 +65,8 @@ class ShownFiles:
 
 
 def _name(path: str) -> str:
-    """Return village, item and file, which stay the same when a village moves to another township."""
-    return "/".join(canonical_path(path).split("/")[-3:])
+    """Return village and file, which stay the same when a village or a table moves to another folder."""
+    return "/".join(canonical_path(path).split("/")[-3::2])
 
 
 @lru_cache(maxsize=1)

@@ -6,7 +6,9 @@ import hashlib
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from generator._internal.config.county_config import mask_digits
 from generator._internal.git.file_versions import committed_version
+from generator._internal.model.item import FORMATS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.records.shown_files import ShownFiles
 from generator._internal.records.source_file import read_bytes
@@ -42,6 +44,13 @@ def logged_file(root: Path, path: str) -> Path | None:
     """Return the file below ``root`` that is read as the canonical ``path``."""
     files = [root / name for name in spellings_of(root, path)]
     return standing_file(files) if files[1:] else next(iter(files), None)
+
+
+def path_on_disk(root: Path, path: str) -> str:
+    """Return what a message to the clerk calls the file that the log calls ``path``."""
+    folder, _slash, name = path.rpartition("/")
+    file = stored_records(root / folder, FORMATS).get(record_key(name))
+    return f"{folder}/{mask_digits(file.name)}" if file and file.name != name else path
 
 
 def standing_file(twins: Iterable[Path]) -> Path:

@@ -11,7 +11,7 @@ import click
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, redacted
 from generator._internal.diff.diff_text import file_heading, file_lines
-from generator._internal.diff.file_diff import compare_versions
+from generator._internal.diff.file_diff import compare_versions, wrong_total
 from generator._internal.diff.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.git.run_git import git_output
@@ -34,7 +34,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     config = load_config(root, needs_private=False)
     path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config).holding(new or old)
-    changes = compare_versions(old, new, subject)
+    changes = compare_versions(old, new, subject) or wrong_total(old, new, subject)
     kind = (
         FileChangeKind.ADDED
         if old is None

@@ -246,6 +246,8 @@ class CorrectionHistory:
     arrivals: Mapping[int, Arrival] = field(default_factory=dict)
     purged: Mapping[int, frozenset[str]] = field(default_factory=dict)
     taken_back: Mapping[tuple[int, str], int] = field(default_factory=dict)
+    # By line of the log and record, the name that it had in another item's folder.
+    moves: Mapping[tuple[int, str], str] = field(default_factory=dict)
 
     @property
     def is_known(self) -> bool:

@@ -12,6 +12,7 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import cache
+from itertools import pairwise
 from typing import NamedTuple
 
 from generator._internal.checks.check_village import CheckedVillage
@@ -46,8 +47,8 @@ from generator._internal.history.logged_lines import (
     first_day_of_log,
     is_held_back,
     logged_lines,
-    served_versions,
 )
+from generator._internal.history.moved_tables import with_moved_tables
 from generator._internal.history.public_versions import (
     REGISTER_FILE,
     PublicVersion,
@@ -134,7 +135,7 @@ def read_corrections(
     checked_village: CheckedVillage, timeline: Timeline, config: CountyConfig
 ) -> CorrectionHistory:
     """Return what was changed after it was published; blobs are read only of what was."""
-    logged = served_versions(timeline.logged)
+    timeline, logged = with_moved_tables(timeline, checked_village.package, config)
     if not timeline.head and not logged and not is_held_back(timeline.logged):
         return CorrectionHistory()
     present = {
@@ -197,6 +198,12 @@ def read_corrections(
         arrivals=arrivals,
         purged=purged,
         taken_back=taken_back,
+        moves={
+            (after.line, record_of(after.path)): record_of(before.path)
+            for file in published
+            for before, after in pairwise(file.public)
+            if after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
+        },
     )
 
 
@@ -282,7 +289,8 @@ def _existing_files(
             # A list whose commitment is missing is still the one that was committed to; what is held back is
             # not shown.
             digest = current.digest if current.digest and not resource.is_held_back else published[-1].digest
-            if len(versions) > 1 or len(published) > 1 or published[-1].digest != digest:
+            is_same = (record_of(published[-1].path), published[-1].digest) == (record, digest)
+            if len(versions) > 1 or len(published) > 1 or not is_same:
                 upcoming = PublicVersion(
                     0, date.max, checked_village.as_of, digest, canonical_path(current.path)
                 )

@@ -96,7 +96,7 @@ def with_shown(
     corrections = _VillageCorrections(history, checked_village.package, config, logged)
     state: dict[str, str] = {}
     for line in lines:
-        corrections.follow_formats(state, line)
+        corrections.follow_names(state, line)
         # Older program versions logged no aspects: the first line that has them is the baseline.
         if state.get(VILLAGE) and line.shown:
             corrections.compare(state, line)
@@ -146,6 +146,8 @@ class _VillageCorrections:
     ) -> None:
         self.entries, self._package, self._config = list(history.entries), package, config
         self._purged, self._taken_back, self._logged = history.purged, history.taken_back, logged
+        # The moves that are still to come.
+        self._moves = dict(history.moves)
         # The lines of the log that have been gone through.
         self.earlier: list[LoggedLine] = []
         # The records whose content was shown; one that was held back from the start is new when it comes.
@@ -166,13 +168,14 @@ class _VillageCorrections:
                 positions = self._file_corrections.setdefault(entry.after.line, {})
                 positions |= {record_of(version.path): index for version in (entry.before, entry.after)}
 
-    def follow_formats(self, state: dict[str, str], line: LoggedLine) -> None:
-        """Move the ``state`` of each record that ``line`` shows with another suffix to its new name."""
+    def follow_names(self, state: dict[str, str], line: LoggedLine) -> None:
+        """Move the ``state`` of each record that ``line`` shows with another suffix or in another folder."""
         gone = {record_key(record): record for record, aspects in line.shown.items() if not aspects}
-        for record, aspects in list(line.shown.items()) if gone else ():
-            if aspects and (former := gone.pop(record_key(record), "")) in self.seen:
-                state[record], state[former] = state[former], line.shown.pop(former)
-                self.seen.add(record)
+        for record in filter(line.shown.get, line.shown) if gone or self._moves else ():
+            former = self._moves.pop((line.number, record), "") or gone.pop(record_key(record), "")
+            if former in self.seen and (former in line.shown or not state[former]):
+                state[record], state[former] = state[former], ""
+                self.seen = self.seen - {former} | {record}
 
     def name_authors(self, line: LoggedLine) -> None:
         """Give the corrections of files in ``line`` the authors that it names."""
@@ -421,6 +424,8 @@ class _VillageCorrections:
 
     def _subject(self, record: str) -> tuple[str, RecordPath]:
         """Return the path by which pages know a record, and what it is about."""
+        for (_line, later), former in self._moves.items():
+            record = later if record == former else record
         # A township's office keeps the records of a deleted village under that village's name.
         folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
         subject = shown_subject(f"{folder}/{record}", self._config)

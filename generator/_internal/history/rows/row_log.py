@@ -15,6 +15,7 @@ from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.history.corrections.correction_phrases import author_text
 from generator._internal.history.corrections.published_corrections import read_histories
 from generator._internal.history.kept_histories import KeptHistories
+from generator._internal.history.moved_tables import with_moved_tables
 from generator._internal.history.rows.asked_rows import (
     UnknownRowError,
     Words,
@@ -83,7 +84,8 @@ def asked_row_log(
         history = read_histories(config, [village.folder])[village.folder]
     else:
         history = KeptHistories(*cache).of(village.folder, [one.folder for one in county.villages], config)
-    timeline, package = history[1], PackageReader(config, reads_tables=False).read_package(village)
+    package = PackageReader(config, reads_tables=False).read_package(village)
+    timeline = with_moved_tables(history[1], package, config)[0]
     files = (*timeline.by_path, *(r.path for r in package.resources if not r.item.is_private))
     paths = sorted({record_key(path): path for path in files}.values(), key=canonical_path)
     records = [subject for path in paths if (subject := parse_record_path(path, config)).item is not None]

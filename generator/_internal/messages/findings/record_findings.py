@@ -160,9 +160,10 @@ RECORDS: dict[str, Wording] = {
         at_desk=N_("请在「这张表是」里改正期间"),
     ),
     "period-duplicate": Wording(
-        N_("同一期间已有 {other}，本文件没有读"),
-        N_("要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2"),
-        example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv",
+        N_("同一期间已有 {other}"),
+        N_("这个文件没有读。{advice}"),
+        example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv"
+        " | advice=要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2",
     ),
     "period-overlap": Wording(
         N_("已有{other}的账，和{period}的日子重叠，这一份没有收"),

@@ -25,7 +25,8 @@ from generator._internal.model.shown_records import WAITS, ShownState, ShownVill
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
-from generator._internal.records.record_path import stored_subject
+from generator._internal.records.record_path import in_other_folder, stored_subject
+from generator._internal.records.standing_files import path_on_disk
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS, WORDS)
@@ -145,7 +146,7 @@ class SiteChange:
             held = [record for record, aspects in now.records.items() if _is_held(aspects)]
             before = (_read_page_states(self.served, slug) if held else None) or ShownVillage("")
             yield from (
-                f"{slug}/{name}"
+                path_on_disk(self.config.root, f"{now.folder}/{name}")
                 for name in held
                 if name in before.records and not _is_held(before.records[name])
             )
@@ -166,6 +167,12 @@ class SiteChange:
                     records.pop(path, None)
                     records.update({path: self.logged[path]} if path in self.logged else {})
         return records
+
+    def had_page(self, path: str) -> bool:
+        """Return whether the served release has a page at the address of the file ``path``."""
+        slug = self.slugs.get(self.folder_of(path), "")
+        served = self.served if f"{slug}/{MANIFEST}" in self.former.parts else None
+        return served is not None and self._address(path) in self._pages_of(served, slug)
 
     def built_pages(self, slug: str) -> frozenset[str]:
         """Return the pages two levels below a built village's home, as "finance/2026-03"."""
@@ -201,6 +208,7 @@ class SiteChange:
         if slug is None:
             return False
         twins = {f"{record_key(path)}.{suffix}" for suffix in FORMATS} - {path}
+        twins.add(in_other_folder(path, self.config))
         if any(twin in self.records or twin in self.logged for twin in twins) and (
             village := _read_page_states(self.site, slug)
         ):

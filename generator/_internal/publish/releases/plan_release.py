@@ -28,6 +28,8 @@ from generator._internal.publish.releases.release_folders import (
 from generator._internal.publish.releases.rollback_hold import still_held
 from generator._internal.publish.releases.village_trees import TREES, link_tree, tree_in
 from generator._internal.publish.remove_expired_lists import remove_expired_lists
+from generator._internal.records.record_path import in_other_folder
+from generator._internal.records.standing_files import path_on_disk
 from generator._internal.records.stored_files import record_key
 
 _ASSETS = "assets/"
@@ -117,7 +119,7 @@ def plan_release(
             change.newly_held(manifest_path for manifest_path in roots if manifest_path not in kept_roots)
         ),
         absent=tuple(village.slug for village in kept if village.part not in kept_roots),
-        waiting=tuple(sorted(change.waiting)),
+        waiting=tuple(path_on_disk(change.config.root, path) for path in sorted(change.waiting)),
         ends_rollback=bool(was_held) and not rolled_back,
         released=tuple(
             slug
@@ -193,6 +195,8 @@ def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
 
     def has_moved(path: str) -> bool:
         folder = change.folder_of(path)
+        if (other := in_other_folder(path, change.config)) in new and change.had_page(other):
+            return True
         if folder in change.slugs:
             return (folder, change.logged[path]) in added or record_key(path) in reformatted
         return record_of(path) in carried

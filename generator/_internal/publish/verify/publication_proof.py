@@ -27,6 +27,7 @@ from generator._internal.model.shown_records import WAITS, ShownState, read_aspe
 from generator._internal.programs.restic import without_password
 from generator._internal.publish.releases.record_hashes import hashes_below
 from generator._internal.publish.releases.release_folders import CURRENT
+from generator._internal.records.standing_files import path_on_disk
 from generator._internal.records.stored_files import spellings_of
 
 # In the clone's configuration: the address that has published during a push, the commit that it last
@@ -88,7 +89,7 @@ def publication_proof(
         return PublicationProof(_("已送到，但网站停在管理员退回以后的样子，不是仓库里现在的"))
     if unlogged:
         message = _("已送到，但公开日志里还没有 {count} 个文件现在的样子，不算发布：{paths}。{advice}")
-        return PublicationProof(message.format(advice=advice, **_count_and_paths(unlogged)), is_server)
+        return PublicationProof(message.format(advice=advice, **_count_and_paths(root, unlogged)), is_server)
     if is_waiting:
         message = _("已送到，但不知道发布了没有：远端没有说已发布，公开日志也没有新的一条。{advice}")
         return PublicationProof(message.format(advice=advice), is_server)
@@ -102,17 +103,18 @@ def publication_proof(
         message = _(
             "已送到，但 {count} 份记录的改动有错误，网页上仍是原来公开的：{paths}。请运行 cunwu check"
         )
-        return PublicationProof(message.format(**_count_and_paths(stopped)))
+        return PublicationProof(message.format(**_count_and_paths(root, stopped)))
     if hidden := sorted(path for path, aspects in shown.items() if aspects.get("state") in _HIDDEN):
         message = _("已送到，也发布了，但 {count} 份记录有错误或缺名单，不显示：{paths}。请运行 cunwu check")
-        return PublicationProof(message.format(**_count_and_paths(hidden)))
+        return PublicationProof(message.format(**_count_and_paths(root, hidden)))
     return PublicationProof(_("已同步"))
 
 
-def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
+def _count_and_paths(root: Path, paths: Sequence[str]) -> dict[str, object]:
+    listed = (path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
     return {
         "count": len(paths),
-        "paths": "、".join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+        "paths": "、".join(listed) + "……" * (len(paths) > _MAX_PATHS_LISTED),
     }
 
 
