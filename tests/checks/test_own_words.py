@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import date
+
 import pytest
 
+from generator._internal.checks.check_village import check_tables
 from generator._internal.checks.own_words import with_standard_words, word_doubts
 from generator._internal.model.resource import Package, WordLine
 from tests.support.checks.ledgers import file_of
+from tests.support.counties import sample_config
 
 OPENING = "001,2026-02-01,,上月结转,村集体,银行,上月结转,,,100.00,"
 CAME, WENT = "20,,120", ",20,80"
@@ -38,3 +43,31 @@ def test_a_word_stays_and_only_one_that_may_change_the_sums_is_asked_about(
 
     assert (ledger.table.written_words("类别")[1], ledger.table.column("类别")[1]) == (word, meant)
     assert [finding.facts["likely"] for finding in word_doubts(ledger)] == asked
+
+
+@pytest.mark.parametrize(
+    ("stated", "was_shown", "asked"),
+    [((), False, ["error"]), ((), True, ["warning"]), (("借入款",), False, []), (("其他收入",), False, [])],
+)
+def test_a_statement_s_loan_is_asked_about_until_the_ledger_s_word_is_answered(stated, was_shown, asked):
+    read = replace(file_of("finance_summary", "2026Q1", ["1,村集体,收入,贷款,20,"]), was_shown=was_shown)
+    lines = tuple(WordLine("finance", "类别", "贷款", standard) for standard in stated)
+
+    (statement,) = with_standard_words(Package(read.village, (read,), (), (), words=lines)).resources
+
+    assert [finding.severity for finding in word_doubts(statement)] == asked
+
+
+@pytest.mark.parametrize(("stated", "codes"), [(40, []), (2, ["cross-total"])])
+def test_money_under_an_own_word_explains_a_larger_sum_and_no_smaller_one(stated: int, codes: list[str]):
+    rows = ["002,2026-02-03,,纸,村集体,银行,办公费,,20,80,", "003,2026-02-04,,车票,村集体,银行,盘缠,,20,60,"]
+    ledger = file_of("finance", "2026-02", [OPENING, *rows])
+    statement = file_of(
+        "finance_summary", "2026-02", [f"1,村集体,支出,办公费,{stated},", f"2,村集体,支出,合计,{stated},"]
+    )
+
+    checked = check_tables(
+        Package(ledger.village, (ledger, statement), (), ()), sample_config(), date(2026, 3, 1)
+    )
+
+    assert [finding.code for finding in checked.resources[1].findings] == codes

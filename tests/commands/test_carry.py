@@ -141,3 +141,14 @@ def test_a_statement_follows_the_ledger_that_it_sums_up(books: Books):
 
     assert "支出 3,200.00 → 2,300.00" in books.carry()
     assert summary.read_bytes() == statement.format(2300, 49700).encode()
+
+
+def test_a_statement_follows_the_one_before_unless_its_own_closing_is_wrong(books: Books):
+    text = "项目,金额\n期初余额,{}\n收入,70\n期末余额,{}\n".format
+    files = [books.month(1).with_name(f"2025Q{quarter}.csv") for quarter in (1, 2, 3)]
+    for file, balances in zip(files, ((100, 170), (200, 270), (270, 430)), strict=True):
+        file.write_text(text(*balances))
+    books.commit("2026-04-01", "初稿")
+
+    assert "cunwu carry" not in books.carry(1)
+    assert [file.read_text() for file in files[1:]] == [text(170, 240), text(270, 430)]

@@ -7,6 +7,7 @@ from datetime import date
 import pytest
 
 from generator._internal.checks.arithmetic.balances import flows_of
+from generator._internal.checks.books.reminders import statement_reminders
 from generator._internal.checks.calendar.obligations import missing_periods
 from generator._internal.checks.check_village import check_tables
 from generator._internal.model.resource import Package
@@ -145,3 +146,23 @@ def test_a_quarter_s_ledger_meets_the_duties_of_its_months(read):
     missing = missing_periods(read(Q2=JUNE), sample_config(), date(2026, 9, 1), ["finance"])
 
     assert [period.text for _item, period in missing if period.text > "2026-03"] == ["2026-07"]
+
+
+@pytest.mark.parametrize("closing", ["", ";2026-06-30,本月结余,850,"])
+@pytest.mark.parametrize("day", ["", "2026-06-01"])
+def test_a_balance_brought_forward_only_in_the_middle_includes_the_months_above(read, day, closing):
+    package = read(Q2=JUNE.replace("2026-06-01", f"2026-04-03,收租金,300,;{day}") + closing)
+
+    assert (findings(package), figures(package)) == ([], [(600, 300, 50, 850)])
+
+
+@pytest.mark.parametrize(
+    ("lines", "sides"),
+    [("鱼塘,300,;杂支,,27", []), ("鱼塘,300,;借入款,90,;杂支,,27", []), ("鱼塘,300,;杂支,,72", ["支出"])],
+)
+def test_a_statement_s_totals_are_held_against_ledgers_that_cover_its_days(read, lines, sides):
+    statement = f"项目,收入,支出;{lines}"
+    whole = read(_06=JUNE, H2=statement, Q3=QUARTER, Q4="日期,摘要,收入,支出")
+
+    assert [one.facts["side"] for one in statement_reminders(whole)] == sides
+    assert not list(statement_reminders(read(_06=JUNE, H2=statement, Q3=QUARTER)))

@@ -28,11 +28,13 @@ def test_a_missing_month_breaks_the_line_and_keeps_its_column(books):
     summaries = ledgers(books["shiqiao"])
 
     assert balance_line(summaries, PERIOD_END).line.count("M") == 2
-    assert [column.title for column in flow_chart(summaries, "x/").columns if not column.url] == ["2026年2月"]
+    assert [
+        column.title for column in flow_chart(summaries, lambda _item: "x/").columns if not column.url
+    ] == ["2026年2月"]
 
 
 def test_income_and_spending_share_one_scale(books):
-    chart = flow_chart(ledgers(books["qingshi"]), "x/")
+    chart = flow_chart(ledgers(books["qingshi"]), lambda _item: "x/")
     june, july = chart.columns[8:10]
 
     assert (june.income, july.expense) == ("90,081.12", "121,430.60")
@@ -43,4 +45,4 @@ def test_income_and_spending_share_one_scale(books):
 def test_one_month_makes_no_chart(books):
     one = ledgers(books["qingshi"])[:1]
 
-    assert (balance_line(one, PERIOD_END), flow_chart(one, "x/")) == (None, None)
+    assert (balance_line(one, PERIOD_END), flow_chart(one, lambda _item: "x/")) == (None, None)

@@ -144,12 +144,15 @@ def test_a_county_with_templates_of_its_own_gets_the_same_bills(books, sites, tm
     assert site.pages == sites["shiqiao"].pages
 
 
-def test_a_year_says_which_months_it_has_and_which_it_lacks(sites):
+def test_a_year_says_which_months_it_has_and_which_it_lacks(sites, county: SmallCounty):
     text = text_of(sites["shiqiao"], "year/")
 
     assert "2026年1月、3至9月，未满一年" in text
-    assert "2月缺表，未计入。" in text
-    assert "上年底账上有" not in text, "without February the sums do not lead to the balance"
+    assert "2月缺表" not in text and "汇总表" not in text, "February had nothing to report"
+    Books(county).month("2026-01", "买纸,办公费,,5,").month("2026-03", "买笔,办公费,,5,")
+    with_gap = text_of(county.site(), "year/")
+    assert "2月缺表，未计入。" in with_gap
+    assert "上年底账上有" not in with_gap, "without February the sums do not lead to the balance"
     assert "上年底账上有640,167.81元＋收的比花的多28,861.26元＝9月30日账上有669,029.07元" in text_of(
         sites["qingshi"], "year/"
     )
@@ -252,6 +255,36 @@ def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(co
     )
     assert "1至3月缺表" in text and "没有逐笔的账" in text
     assert not [page for page in site.pages if "/payments/" in page.url]
+
+
+STATEMENT = "项目,收入,支出\n上期结余,1000,\n鱼塘,700,\n借款,5000,\n修桥,,3800\n".encode()
+LOAN = "项目,列,写法,算作\nfinance,类别,借款,借入款\n".encode()
+
+
+def test_statements_alone_give_a_balance_at_home_and_a_year_without_their_loans(county: SmallCounty):
+    county.put("finance_summary/2026Q2.csv", STATEMENT)
+    county.put("words.csv", LOAN)
+    site = county.site()
+    home, year, record = (text_of(site, url) for url in ("", "year/", "finance_summary/2026Q2/"))
+
+    assert "账上结余2,900元" in home and "村里这一年" in home
+    assert "收入700.00元" in year and "收入不含借入款5,000元" in year
+    assert "5,000元，不是挣的" in record and "「借款」算作借入款" in record
+    assert "借入款5,000.00" not in record
+
+
+def test_each_stretch_of_a_year_counts_by_its_statement_or_by_its_ledgers(county: SmallCounty):
+    county.put("finance_summary/2026H1.csv", STATEMENT)
+    county.put("words.csv", LOAN)
+    for month in ("2026-06", "2026-07"):
+        county.put(f"finance/{month}.csv", f"日期,摘要,收入,支出\n{month}-03,买纸,,40\n".encode())
+    site = county.site()
+    home, year, payments = (text_of(site, url) for url in ("", "year/", "year/2026/payments/"))
+
+    assert "支出3,840.00元" in year and "合计80.00元" in payments
+    assert "1至5月只有汇总表" in payments
+    assert "缺表" not in year + payments and "没有满1万元" not in year
+    assert "截至2026年6月30日，账上结余2,900元" in home
 
 
 def test_a_village_without_books_has_no_year(county: SmallCounty):

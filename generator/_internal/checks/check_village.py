@@ -10,7 +10,11 @@ from itertools import groupby
 from generator._internal.checks.arithmetic.derived_cells import complete_package
 from generator._internal.checks.arithmetic.stray_totals import stray_total_findings
 from generator._internal.checks.books.broken_links import broken_links
-from generator._internal.checks.books.reminders import category_reminders, ledger_reminders
+from generator._internal.checks.books.reminders import (
+    category_reminders,
+    ledger_reminders,
+    statement_reminders,
+)
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.dates import ageing_days
 from generator._internal.checks.calendar.obligations import (
@@ -82,6 +86,7 @@ def with_obligations(package: Package, config: CountyConfig, as_of: date) -> Che
         (
             *ledger_reminders(books),
             *category_reminders(books),
+            *statement_reminders(package),
             *broken_links(books),
             *change_findings(package),
         )

@@ -105,7 +105,9 @@ class CrossTotal(CrossRule):
                 continue
             # A balance that no table states may belong to a long-dormant account.
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
-            if stated != computed and abs(stated - computed) > self._in_own_words(rows):
+            if stated != computed and abs(stated - computed) > self._in_own_words(
+                rows, key, is_counted=stated < computed
+            ):
                 what = series_prefix(key, rows.table.schema, self.by)
                 message_args = {
                     "what": what,
@@ -118,15 +120,18 @@ class CrossTotal(CrossRule):
                     "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
 
-    def _in_own_words(self, rows: Rows) -> Decimal:
-        """Return the other item's money under the village's own words, which a sum may or may not include."""
+    def _in_own_words(self, rows: Rows, key: Series, *, is_counted: bool) -> Decimal:
+        """Return the other item's money under own words, within or outside the sum for ``key``."""
         amounts: dict[tuple[str, int], Decimal] = {}
         for other in rows.context.others.get(self.item, ()):
-            table = other.table_of(self.other_part)
+            table, selected = self.select_other(other)
+            keys = table.keys(self.other_by)
+            counted = {index for index in selected if keys[index] == key}
             names = table.schema.open_fields.keys() & {*self.other_by, *self.other_where}
             for name in names if _lies_in(other.period, rows.resource.period) else ():
                 for index, word in enumerate(table.written_words(name)):
-                    if table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]:
+                    is_own = table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]
+                    if is_own and (index in counted) == is_counted:
                         amounts[other.path, index] = abs(table.column(self.other)[index] or ZERO)
         return sum(amounts.values(), ZERO)
 
@@ -139,8 +144,7 @@ class CrossTotal(CrossRule):
         ]
         if self.other_series is not None:
             return self._other_balances(_contiguous_up_to(period.end, others), self.other_series)
-        within = [other for other in others if _lies_in(other.period, period)]
-        if not _covers(within, period):
+        if not (within := covering(others, period)):
             return None
         sums: dict[Series, Decimal] = {}
         for other in within:
@@ -202,14 +206,14 @@ def _lies_in(inner: Period, outer: Period) -> bool:
     return outer.start <= inner.start and inner.end <= outer.end
 
 
-def _covers(others: Sequence[Resource], period: Period) -> bool:
-    """Return whether ``others`` leave no day of ``period`` out."""
-    day = period.start
-    for other in sorted(others, key=lambda resource: resource.period.start):
+def covering(others: Sequence[Resource], period: Period) -> list[Resource]:
+    """Return those of ``others`` that lie in ``period``; none if they leave a day of it out."""
+    day, within = period.start, [other for other in others if _lies_in(other.period, period)]
+    for other in sorted(within, key=lambda resource: resource.period.start):
         if other.period.start > day:
-            return False
+            return []
         day = max(day, other.period.end + _ONE_DAY)
-    return day > period.end
+    return within if day > period.end else []
 
 
 @dataclass(frozen=True)

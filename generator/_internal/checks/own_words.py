@@ -10,7 +10,8 @@ from dataclasses import replace
 from itertools import compress
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.model.finding import Finding, Place
+from generator._internal.checks.arithmetic.stray_totals import entry_rows
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.resource import Package, Resource, WordLine
 from generator._internal.model.table import Table
@@ -28,10 +29,19 @@ def with_standard_words(package: Package) -> Package:
 
 
 def _standardised(table: Table, item: DisclosureItem, lines: Sequence[WordLine]) -> Table:
+    if item.ledger and lines:
+        # A statement's line is more than a category: it takes only the village's answers about the sums.
+        name, field = category_column(item)
+        labels, apart = list(table.column(name)), set_apart(item.ledger)
+        for row, word, side in _own_categories(table, item):
+            if field and any(line[:3] == (item.ledger.name, field.name, word) for line in lines):
+                standard = standard_word(item.ledger, field, word, side, lines)
+                labels[row] = standard if apart & {standard, proposal_for(item.ledger, word, side)} else word
+        table = replace(table, values={**table.values, name: labels})
     for name, field in table.schema.open_fields.items():
         if not table.has_own_words(name) and not _has_other_sides(table, item, name):
             continue
-        cells = list(zip(table.written_words(name), _sides(table), strict=True))
+        cells = list(zip(table.written_words(name), row_sides(table), strict=True))
         meant = {cell: standard_word(item, field, *cell, lines) for cell in set(cells) if cell[0]}
         table = replace(table, values={**table.values, name: list(map(meant.get, cells))})
     return table
@@ -46,8 +56,12 @@ def _has_other_sides(table: Table, item: DisclosureItem, name: str) -> bool:
     )
 
 
-def _sides(table: Table) -> list[str]:
+def row_sides(table: Table) -> list[str]:
     """Return for each row whether it is "income" or "expense"; "" if it is neither."""
+    if kinds := table.schema.rows.statement:
+        sides = dict(zip(kinds, ("", "income", "expense", ""), strict=True))
+        columns = (table.column(table.schema.name_of(role) or "") for role in ("kind", "amount"))
+        return [sides.get(kind, "") if amount else "" for kind, amount in zip(*columns, strict=True)]
     income, expense = (
         table.values.get(table.schema.name_of(role) or "", [None] * len(table))
         for role in ("income", "expense")
@@ -109,28 +123,46 @@ def proposal_for(item: DisclosureItem, word: str, side: str) -> str:
     return proposed_category(word.casefold(), keywords, item.natures)
 
 
+def category_column(item: DisclosureItem) -> tuple[str, Field | None]:
+    """Return the column that holds the categories of ``item``, and the open list that they are from."""
+    schema = (item.ledger or item).schema
+    name = item.schema.name_of("lead" if item.ledger else "category") or ""
+    return name, schema.open_fields.get(schema.name_of("category") or "")
+
+
+def _own_categories(table: Table, item: DisclosureItem) -> list[tuple[int, str, str]]:
+    """Return row, word and side wherever a ledger or a statement has a category in an own word."""
+    name, field = category_column(item)
+    if field is None or not any(map(field.is_own, set(table.texts.get(name, ())).difference(field.words))):
+        return []
+    words, sides = table.texts[name], row_sides(table)
+    return [
+        (row, words[row], sides[row])
+        for row in entry_rows(item, table)
+        if sides[row] and field.is_own(words[row])
+    ]
+
+
 def word_doubts(resource: Resource) -> Iterator[Finding]:
     """Yield one question for each word without a standard one that may be neither earned nor spent."""
-    item, table = resource.item, resource.table
-    name = table.schema.name_of("category") or ""
-    if not table.has_own_words(name):
-        return
-    asked, apart = set(), set_apart(item)
-    for word, side, line in zip(table.column(name), _sides(table), table.lines, strict=True):
-        if not side or (word, side) in asked or not table.schema.open_fields[name].is_own(word):
+    item, table = resource.item.ledger or resource.item, resource.table
+    (name, field), asked = category_column(resource.item), set()
+    for row, word, side in _own_categories(table, resource.item):
+        if (word, side) in asked or not (field and field.is_own(table.column(name)[row])):
             continue
         asked.add((word, side))
-        if (likely := proposal_for(item, word, side)) in apart:
-            place = Place(resource.path, line, name)
-            yield Finding.of("word-doubt", place, likely=likely, item=item.name, column=name)
+        if (likely := proposal_for(item, word, side)) in set_apart(item):
+            place = Place(resource.path, table.lines[row], name)
+            doubt = Finding.of("word-doubt", place, likely=likely, item=item.name, column=field.name)
+            # Earlier versions published a statement's lines without asking.
+            is_excused = resource.item.ledger and resource.was_shown
+            yield replace(doubt, severity=Severity.WARNING) if is_excused else doubt
 
 
 def words_set_apart(resource: Resource) -> dict[int, tuple[str, str]]:
     """Return by row each own word that keeps its entry out of income and expense, with its standard word."""
-    table = resource.table
-    name = table.schema.name_of("category") or ""
-    if not table.has_own_words(name):
+    item, table = resource.item, resource.table
+    if not (own := _own_categories(table, item)):
         return {}
-    field, apart = table.schema.open_fields[name], set_apart(resource.item)
-    cells = enumerate(zip(table.texts[name], table.column(name), strict=True))
-    return {row: (word, meant) for row, (word, meant) in cells if meant in apart and field.is_own(word)}
+    meant, apart = table.column(category_column(item)[0]), set_apart(item.ledger or item)
+    return {row: (word, meant[row]) for row, word, _side in own if meant[row] in apart}

@@ -333,6 +333,8 @@ class DisclosureItem:
     proposed: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     # The kinds of period that a file may cover besides that of the cadence.
     also_covers: tuple[str, ...] = ()
+    # Of a statement, the ledger that ``also_holds`` it: its lines are that ledger's categories.
+    ledger: DisclosureItem | None = field(default=None, repr=False)
     _parsed: dict[type, tuple[Any, ...]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:

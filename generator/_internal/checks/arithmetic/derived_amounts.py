@@ -154,9 +154,10 @@ def _derive_statement(
     for row, group in enumerate(groups):
         if labels[row] == check.total:
             series, kind = group[:-1], group[-1]
-            # A closing without accounts of its own is what the totals above it leave.
-            cells = addends.get(group, [left.get(series, ZERO)] if kind == check.closing else [])
-            found[amount, row] = known_sum(cells)
+            # Without accounts, an opening is the last closing, and a closing what the totals above it leave.
+            before = opened.get(keys[row], ZERO if stated[row] is None else None)
+            alone = {check.opening: before, check.closing: left.get(series, ZERO)}
+            found[amount, row] = known_sum(addends.get(group, [alone.get(kind, ZERO)]))
             total = found[amount, row] if stated[row] is None else stated[row]
             change = known_sum([total], -1 if kind == check.expense else 1)
             left[series] = known_sum((left.get(series, ZERO), change))

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Sequence
+from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import flows_of
 from generator._internal.checks.books.booked_sums import BookedSum, booked_sums, linked_sums
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.rows import LedgerEntry, Row
 from generator._internal.checks.books.table_sums import RENT, drawn_up
 from generator._internal.checks.books.village_books import LEDGER, Books
+from generator._internal.checks.cross_table import covering
 from generator._internal.checks.figures import money
-from generator._internal.checks.own_words import proposal_for, set_apart
+from generator._internal.checks.own_words import category_column, proposal_for, row_sides, set_apart
 from generator._internal.messages import translate_term
 from generator._internal.model.finding import Finding, Place
+from generator._internal.model.resource import Package, Resource
+from generator._internal.model.table import ZERO
 
 _ITEMS = ("contracts", "projects", "special_funds")
 
@@ -92,3 +97,41 @@ def _reminders(one: BookedSum) -> Iterator[Finding]:
 
 def _place(row: Row, column: str | None) -> Place:
     return Place(row.resource.path, row.line, column)
+
+
+def statement_reminders(package: Package) -> Iterator[Finding]:
+    """Yield a warning for each total of a statement that its ledgers give neither with nor without loans."""
+    for statement in package.resources:
+        if not (ledger := statement.item.ledger) or any(one.is_error for one in statement.findings):
+            continue
+        ledgers = covering(package.of_item(ledger.name), statement.period)
+        if not ledgers or any(one.is_held_back for one in ledgers) or not _same_books(statement, ledgers):
+            continue
+        for side, word in zip(("income", "expense"), statement.item.schema.rows.statement[1:3], strict=True):
+            stated, booked = (
+                sum((getattr(flow, side) for one in own for flow in flows_of(one)), ZERO)
+                for own in ([statement], ledgers)
+            )
+            if stated != booked and stated - booked != _under([statement], side, set_apart(ledger)) - _under(
+                ledgers, side, ledger.natures
+            ):
+                facts = {"side": translate_term(word), "stated": money(stated), "booked": money(booked)}
+                yield Finding.of("statement-differs", Place(statement.path), **facts)
+
+
+def _same_books(statement: Resource, ledgers: Sequence[Resource]) -> bool:
+    """Return whether both name the same entities, or have one book that one of them does not name."""
+    tables = [(one.table, one.table.schema.name_of("entity") or "") for one in (statement, *ledgers)]
+    stated, *booked = (set(table.values.get(name, ())) for table, name in tables)
+    is_unnamed = any(table.has_default(name) for table, name in tables)
+    return stated == set().union(*booked) or (is_unnamed and len(stated) == len(set().union(*booked)) == 1)
+
+
+def _under(resources: Sequence[Resource], side: str, categories: Container[str]) -> Decimal:
+    """Return the money of ``categories`` on one side."""
+    total = ZERO
+    for one in resources:
+        amounts = one.table.amounts(one.table.schema.name_of("amount" if one.item.ledger else side) or "")
+        rows = zip(one.table.column(category_column(one.item)[0]), row_sides(one.table), amounts, strict=True)
+        total += sum(amount for category, own, amount in rows if own == side and category in categories)
+    return total

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -48,7 +49,10 @@ def carry(village: str | None, root: Path) -> None:
         click.echo(_("已结转 {count} 张表，请核对后提交").format(count=count))
     if errors:
         click.echo(_("下面的错误不能靠结转改对，请核对、改好后再运行一次："))
-        click.echo("\n".join(line_with_file(masked(error)) for error in errors))
+        for error in errors:
+            # The usual hint would advise this very command.
+            hint = error.sheet_hint if error.code == "continuity" else error.hint
+            click.echo(line_with_file(masked(replace(error, hint=hint))))
         raise SystemExit(1)
     if not count:
         click.echo(_("没有要结转的"))

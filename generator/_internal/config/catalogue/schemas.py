@@ -120,6 +120,12 @@ def load_catalogue(root: Path, categories: Mapping[str, str]) -> Catalogue:
     for item in register:
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
+    for *_older, host in list(versions.values()):
+        if host.is_ledger and host.schema.name_of("category") and host.also_holds in versions:
+            versions[host.also_holds] = tuple(
+                replace(one, ledger=host) if one.schema.rows.statement else one
+                for one in versions[host.also_holds]
+            )
     every = (item for items in versions.values() for item in items)
     return Catalogue(versions, as_register(_in_order(register)[-1], every))
 

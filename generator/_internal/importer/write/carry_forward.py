@@ -79,6 +79,11 @@ def caught_up_contents(table: Resource, known: Known, formers: Iterable[Known]) 
         return
     if table.table.states_opening or set(behind) <= set(known[0].values()):
         yield _follow(table, ({}, {}), known, follows_new=True)[1]
+    if check := statement_by_rows(table.item):
+        # A statement has the opening from which its closing was reckoned.
+        keys, amounts = table.table.keys((*check.by, check.label)), table.table.amounts(check.amount)
+        opened = {keys[row]: amounts[row] for row in rows_where(table.table, {check.kind: [check.opening]})}
+        yield _follow(table, (opened, known[1]), known, follows_new=False)[1]
     for former in formers:
         # What a period that is now missing once gave is not written out.
         if _derived_figures(table, *former).keys() <= now.keys():
@@ -102,7 +107,7 @@ class _DependencyWalker:
 
     def __init__(self, package: Package) -> None:
         self._package = package
-        self._closed: dict[tuple[str, str], tuple[Period, Mapping[Key, Decimal]]] = {}
+        self._closed: dict[tuple[str, str, str], tuple[Period, Mapping[Key, Decimal]]] = {}
         self._others: dict[str, list[Resource]] = {}
 
     def in_order(self) -> Iterator[tuple[Resource, Known]]:
@@ -112,7 +117,7 @@ class _DependencyWalker:
         for name, group in groupby(tables, key=lambda table: table.item.name):
             nil = frozenset(read_stem(line.stem) for line in nil_lines(self._package, name))
             for table in group:
-                last = self._closed.get((name, table.slug))
+                last = self._closed.get((name, table.slug, table.strand))
                 opened = last[1] if last and reaches(last[0], table.period, nil, table.slug) else {}
                 yield table, (opened, self._others)
 
@@ -130,7 +135,10 @@ class _DependencyWalker:
         )
         self._others.setdefault(table.item.name, []).append(table)
         if _has_derived_cells(table):
-            self._closed[table.item.name, table.slug] = (table.period, {**known[0], **closing_amounts(table)})
+            self._closed[table.item.name, table.slug, table.strand] = (
+                table.period,
+                {**known[0], **closing_amounts(table)},
+            )
 
 
 def _has_derived_cells(table: Resource) -> bool:

@@ -642,6 +642,12 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="contracts/2026.csv 第 2 行「已收」 | booked=1,800.00 | column=已收 | item=承包租赁合同 | stated=2,000.00 | thing=合同 2026-01",
     ),
+    "statement-differs": Wording(
+        N_("本表的{side}合计是 {stated}，同期逐笔的账加起来是 {booked}"),
+        N_("请核对两张表，改正写错的一张"),
+        "warning",
+        example="finance_summary/2026-01.csv | side=支出 | stated=500.00 | booked=50.00",
+    ),
     "word-doubt": Wording(
         N_("这个类别像是「{likely}」，那样就不算收入或支出"),
         N_(

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
+from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.messages import _, ngettext
-from generator._internal.model.period import Period, month_name
+from generator._internal.model.period import Period, month_name, read_stem
 from generator._internal.model.resource import Resource, postings_of
 from generator._internal.site.answers.remarks.later_votes import vote_kind
 from generator._internal.site.parts.number_text import day, month_day
@@ -14,7 +15,7 @@ from generator._internal.site.rules.articles import stated_start
 from generator._internal.site.village_data import VillageData
 
 _MONTHS = 12
-# The bill of a year without a ledger is made from this item's statements.
+# Where ledgers are missing, a year's bill is made from this item's statements.
 STATEMENTS = "finance_summary"
 DEBTS = "debts"
 
@@ -29,6 +30,15 @@ def bill_url(village_data: VillageData, ledger: str, year: int) -> str:
 def months_of(periods: Iterable[Period]) -> set[int]:
     """Return the numbers of the months that periods of one year cover."""
     return {month for period in periods for month in range(period.start.month, period.end.month + 1)}
+
+
+def nil_months(village_data: VillageData, resource: Resource) -> set[int]:
+    """Return the months of a table's year in which its item had nothing to report."""
+    periods = (
+        read_stem(line.stem)[0]
+        for line in nil_lines(village_data.checked_village.package, resource.item.name)
+    )
+    return months_of(one for one in periods if one.end.year == resource.period.end.year)
 
 
 def counted_once(resources: Sequence[Resource]) -> list[Resource]:
@@ -86,13 +96,21 @@ def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> I
         yield _("{months}的表是期末以前交的。").format(months=_("、").join(spans))
 
 
-def year_gaps(counted: Sequence[Resource], held: Sequence[Resource]) -> Iterator[str]:
-    """Yield a remark on the tables that are ``held`` back, and on earlier months without one."""
+def year_gaps(
+    counted: Sequence[Resource],
+    held: Sequence[Resource],
+    stated: Iterable[Period] = (),
+    nil: Iterable[int] = (),
+) -> Iterator[str]:
+    """Yield a remark on the tables that are ``held`` back, and on months that have none or only sums."""
     if held:
         yield _("{title}待更正，未计入。").format(title=_("、").join(one.title for one in held))
-    known = months_of(resource.period for resource in (*counted, *held))
-    if missing := set(range(1, counted[-1].period.end.month)) - known:
+    known = months_of(resource.period for resource in (*counted, *held)).union(nil)
+    summed = months_of(stated) - known
+    if missing := set(range(1, counted[-1].period.end.month)) - known - summed:
         yield _("{months}缺表，未计入。").format(months=months_text(missing))
+    if summed:
+        yield _("{months}只有汇总表，未计入。").format(months=months_text(summed))
 
 
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:

@@ -26,6 +26,7 @@ from generator._internal.site.answers.time_spans import (
     bill_url,
     months_of,
     months_text,
+    nil_months,
     unfinished_gaps,
     year_gaps,
     year_span,
@@ -62,7 +63,9 @@ def year_remarks(
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
     # Missing months come last: the span of time shows them too.
     doubts = (*unfinished_gaps(village_data, counted), *remarks_on(village_data, counted, is_year=True))
-    gaps = list(year_gaps(counted, held))
+    stated, _held = ledgers_of_year(village_data, STATEMENTS, counted[-1].period.end.year)
+    summed = (one.period for one in stated if village_data.is_whole(one))
+    gaps = list(year_gaps(counted, held, summed, nil_months(village_data, counted[-1])))
     return [*gaps[: bool(held)], *doubts, *gaps[bool(held) :]]
 
 

@@ -7,6 +7,7 @@ import json
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from generator._internal.checks.own_words import category_column
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -152,11 +153,12 @@ def word_files(village_data: VillageData) -> list[File]:
     """
     package = village_data.checked_village.package
     shown = {
-        (one.item.name, name, word)
+        ((one.item.ledger or one.item).name, field.name, word)
         for one in (package.resources if package.words else ())
         if one.path in village_data.tables and not one.item.is_private
         for table in (one.table, *one.parts.values())
-        for name in table.schema.open_fields
+        for name, field in (*table.schema.open_fields.items(), category_column(one.item))
+        if field
         for word in table.texts.get(name, ())
     }
     catalogue = village_data.config.catalogue

@@ -13,8 +13,8 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
-from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.ledger_year import main_ledger_item
 from generator._internal.system.file_stats import digest
 
 # The smallest number of households in each class; a class with fewer than LEAST villages is not compared.

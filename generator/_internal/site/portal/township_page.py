@@ -25,9 +25,9 @@ from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township
 from generator._internal.site.parts.number_text import day, rounded_amount
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.township_answers import township_answers_file
-from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
+from generator._internal.site.year.ledger_year import main_ledger_item
 from generator._internal.site.year.passing_money import moved_remarks, passing_remarks, passing_sums
 
 _MOST_TOLD = 3

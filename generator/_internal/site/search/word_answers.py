@@ -69,7 +69,7 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
 
 def _hospitality(village_data: VillageData) -> Iterator[Answer]:
     """Yield what the newest year's bill says of hospitality."""
-    for year in ledger_years(village_data)[:1]:
+    for year in (one.ledgers or one for one in ledger_years(village_data)[:1]):
         lead = next((one for one in year_answers(village_data, year.year) if one.item == year.item), None)
         if lead is not None and (listing := YearPayments(village_data, year)).payments:
             yield Answer(

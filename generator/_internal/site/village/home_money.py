@@ -3,27 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import timedelta
-from itertools import islice
+from datetime import date, timedelta
+from itertools import groupby, islice
 from typing import NamedTuple
 
 from generator._internal.messages import _
 from generator._internal.site.answers.answer import Answer
-from generator._internal.site.answers.ledger_wording import Ledgers
+from generator._internal.site.answers.ledger_answers import balance_answer
 from generator._internal.site.answers.plain_answers import NIL, ROWS
-from generator._internal.site.answers.time_spans import DEBTS
+from generator._internal.site.answers.time_spans import DEBTS, STATEMENTS
 from generator._internal.site.answers.village_answers import item_answers
-from generator._internal.site.ledger_summary import SIDES
+from generator._internal.site.ledger_summary import SIDES, LedgerSummary, by_period
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import rounded_amount
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.ledger_charts import BalanceLine, FlowChart, balance_line, recent_flows
+from generator._internal.site.year.ledger_charts import (
+    BalanceLine,
+    FlowChart,
+    balance_line,
+    in_yuan,
+    recent_flows,
+)
+from generator._internal.site.year.ledger_year import ledger_years
+from generator._internal.site.year.passing_money import passing_remarks, passing_sums
 
 # The items whose questions are offered as examples, as far as the village has answers to them.
 # No list of persons: the home page must be the same for whoever rebuilds it without the lists.
 _ASKED_ITEMS = ("distribution", "cadre_pay", "contracts", "projects", DEBTS)
 _MOST_QUESTIONS = 3
-_TWO_MONTHS = timedelta(days=62)
+_MONTH = timedelta(days=31)
 
 
 class HomeMoney(NamedTuple):
@@ -38,6 +46,8 @@ class HomeMoney(NamedTuple):
     month: str = ""
     # Says that no ledger has followed for months.
     behind: str = ""
+    # The newest period's statement, where that counts in place of a ledger.
+    statement: ListLink | None = None
 
     @property
     def notes(self) -> tuple[str, ...]:
@@ -46,27 +56,61 @@ class HomeMoney(NamedTuple):
 
 
 def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | None:
-    """Return the money of the item ``ledger``; None if nothing of it is published."""
-    if ledger is None:
+    """Return the money by the item ``ledger`` and by statements; None if nothing of it is published."""
+    answers = {answer.name: answer for answer in item_answers(village_data, ledger)} if ledger else {}
+    years = ledger_years(village_data)
+    summaries = [one for year in reversed(years) for one in year.summaries] or _published(
+        village_data, ledger or ""
+    )
+    if not summaries:
         return None
-    answers = {answer.name: answer for answer in item_answers(village_data, ledger)}
-    if "balance" not in answers:
+    last = by_period(summaries)[-1]
+    newest, balance, statement = last.resource, answers.get("balance"), None
+    if newest.item.name == STATEMENTS:
+        statement = ListLink(
+            "".join((*passing_remarks(passing_sums([last])), _("看原表，下载"))),
+            newest.title,
+            None,
+            village_data.resource_url(newest),
+        )
+    if statement or (balance and balance.value is None and not newest.gap):
+        balance = _last_balance(village_data, balance, newest.period.end)
+    if balance is None:
         return None
-    resources = village_data.items[ledger]
-    summaries = [village_data.summaries[one.path] for one in resources if one.path in village_data.summaries]
-    period = summaries[-1].resource.period
-    books = Ledgers(village_data, [one.resource for one in summaries if one.resource.period == period])
-    income, expense = (rounded_amount(books.total(side)) for side in SIDES)
-    is_behind = resources[-1].period == period and village_data.is_past(period.end + _TWO_MONTHS)
+    income, expense = (rounded_amount(getattr(in_yuan(last), side)) for side in SIDES)
+    later = (
+        one
+        for name in (ledger or "", newest.item.name)
+        for one in village_data.items.get(name, ())
+        if one.period.end > newest.period.end
+    )
+    is_behind = not any(later) and village_data.is_past(
+        newest.period.following.end + _MONTH if statement else newest.period.end + 2 * _MONTH
+    )
     return HomeMoney(
-        balance=answers["balance"],
+        balance=balance,
         line=balance_line(summaries, village_data.covered_until),
-        flows=recent_flows(village_data, ledger, summaries),
+        flows=recent_flows(village_data, summaries),
         largest=answers.get("largest"),
         debt=_debt(village_data),
         month=_("收 {income}，支 {expense}").format(income=income, expense=expense),
         behind=_("此后的账还没有公开。") if is_behind and not village_data.village.valid_to else "",
+        statement=statement,
     )
+
+
+def _published(village_data: VillageData, item: str) -> list[LedgerSummary]:
+    return [one for one in village_data.summaries.values() if one.resource.item.name == item]
+
+
+def _last_balance(village_data: VillageData, of_ledger: Answer | None, end: date) -> Answer | None:
+    """Return the newest balance that the ledger or a statement knows, or else why the newest has none."""
+    periods = groupby((one.resource for one in _published(village_data, STATEMENTS)), lambda one: one.period)
+    answers = filter(
+        None, (of_ledger, *(balance_answer(village_data, list(own)) for _period, own in periods))
+    )
+    best = max(answers, key=lambda one: (one.value is not None, one.end), default=None)
+    return best._replace(heading=_("当时账上有")) if best and best.end < end else best
 
 
 def _debt(village_data: VillageData) -> ListLink | None:

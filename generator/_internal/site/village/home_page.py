@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
-from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.checks.calendar.obligations import Obligation, ObligationStatus
 from generator._internal.config.settings import BASIC_ITEMS
 from generator._internal.formats.cells.units import money_factor
@@ -43,6 +42,7 @@ from generator._internal.site.village.home_money import HomeMoney, example_quest
 from generator._internal.site.village.home_subjects import home_subjects
 from generator._internal.site.village.thing_links import item_things
 from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.ledger_year import ledger_years, main_ledger_item
 
 _MAX_RECENT = 5
 _MAX_NAMED_ITEMS = 3
@@ -149,12 +149,13 @@ def home_view(
     cards = tuple(_cards(year, summaries))
     contacts = village.contacts or village_data.config.settings.contacts
     money = home_money(village_data, main_ledger_item(village_data))
+    ledger = _ledger_link(village_data, newest) if newest else None
     return HomeView(
         name=village.name,
         heading=_money_heading(village) if cards else village.name,
         subtitle=_("截至{day} · 单位：元").format(day=day(last)) if last else "",
         cards=cards,
-        ledger=_ledger_link(village_data, newest) if newest else None,
+        ledger=money.statement if money and money.statement else ledger,
         remarks=tuple(_remarks(village_data, held_back, summaries, year)),
         recent=tuple(_recent(village_data)),
         open=tuple(missing_disclosures(village_data)),
@@ -238,14 +239,6 @@ def _money_heading(village: Village) -> str:
     return _("社区的钱") if village.kind == "community" else _("村里的钱")
 
 
-def main_ledger_item(village_data: VillageData) -> str | None:
-    """Return the item whose monthly rows are the village's money: the first ledger kept in 元."""
-    for item in village_data.shown_items():
-        if item.has_check(RunningBalance) and item.schema.name_of("entity"):
-            return item.name
-    return None
-
-
 def _latest_year(village_data: VillageData) -> tuple[list[LedgerSummary], int, list[Resource]]:
     """Return the summaries of the newest year with figures, that year, and what is held back in it."""
     name = main_ledger_item(village_data)
@@ -285,6 +278,7 @@ def _remarks(
     for resource in held_back:
         remark = _("{title}待更正，本页未计入").format(title=resource.title)
         yield remark + balance_note * (resource.period < last)
+    counted = [one.resource.period for bill in ledger_years(village_data) for one in bill.summaries]
     gaps = [
         obligation.period
         for obligation in reversed(village_data.checked_village.obligations)
@@ -292,6 +286,7 @@ def _remarks(
         and obligation.is_open
         and obligation.resource is None
         and obligation.period.end.year >= year
+        and not any(map(obligation.period.overlaps, counted))
         and (obligation.period < last or obligation.state is ObligationStatus.OVERDUE)
     ]
     later = [gap for gap in gaps if gap.end.year > year]

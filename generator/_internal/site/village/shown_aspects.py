@@ -281,7 +281,7 @@ def _set_apart(resource: Resource) -> str:
     words, table = words_set_apart(resource), resource.table
     if not words:
         return ""
-    sides = [field for field in _money_columns(table) if field.role in ("income", "expense")]
+    sides = [field for field in _money_columns(table) if field.role in MONEY_ROLES]
     amounts = (
         (money_factor(f.unit) or ZERO) * (table.column(f.name)[row] or ZERO) for f in sides for row in words
     )

@@ -17,7 +17,8 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.period import Period, month_name
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.remarks.caveats import partial_periods
+from generator._internal.site.answers.remarks.caveats import is_complete
+from generator._internal.site.answers.time_spans import files_of
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary, added_up, by_period
 from generator._internal.site.parts.number_text import amount, day, rounded_amount
 from generator._internal.site.village_data import VillageData
@@ -215,15 +216,19 @@ def _change(difference: Decimal, since: str) -> str:
     return wording.format(day=since, amount=rounded_amount(abs(difference)))
 
 
-def recent_flows(
-    village_data: VillageData, item: str, summaries: Sequence[LedgerSummary]
-) -> FlowChart | None:
-    """Return the columns of an item's newest periods."""
-    return flow_chart(summaries, village_data.item_url(item), partial_periods(village_data, item))
+def recent_flows(village_data: VillageData, summaries: Sequence[LedgerSummary]) -> FlowChart | None:
+    """Return the columns of the newest periods."""
+    periods = (files_of(village_data, one.resource) for one in summaries)
+    partial = {
+        files[0].period
+        for files in periods
+        if not is_complete(village_data, [one for one in files if not one.is_held_back])
+    }
+    return flow_chart(summaries, village_data.item_url, partial)
 
 
 def flow_chart(
-    summaries: Sequence[LedgerSummary], item_url: str, partial: Container[Period] = ()
+    summaries: Sequence[LedgerSummary], item_url: Callable[[str], str], partial: Container[Period] = ()
 ) -> FlowChart | None:
     """Return the columns of the newest twelve periods; None for fewer than two, or if no money moved.
 
@@ -250,7 +255,7 @@ def flow_chart(
         label = {"month": str(first), "quarter": quarter}.get(period.kind, period.text)
         if index not in known:
             return FlowColumn(label, period.title, left)
-        own = totals[index]
+        own, resource = totals[index], known[index].resource
         return FlowColumn(
             label,
             period.title,
@@ -259,7 +264,7 @@ def flow_chart(
             down=_length(own.expense, scale),
             income=amount(own.income),
             expense=amount(own.expense),
-            url=item_url if known[index].resource.position else f"{item_url}{known[index].resource.stem}/",
+            url=item_url(resource.item.name) + ("" if resource.position else f"{resource.stem}/"),
         )
 
     columns = tuple(column(index, period) for index, (period, _summary) in enumerate(periods))

@@ -6,22 +6,33 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.own_words import set_apart
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
-from generator._internal.site.answers.time_spans import STATEMENTS, bill_url, counted_once, year_span
+from generator._internal.site.answers.remarks.caveats import entities_of
+from generator._internal.site.answers.time_spans import (
+    STATEMENTS,
+    bill_url,
+    counted_once,
+    files_of,
+    months_of,
+    nil_months,
+    year_span,
+)
 from generator._internal.site.answers.year_answers import year_remarks
 from generator._internal.site.ledger_summary import LedgerSummary, as_ledger, unit_of
-from generator._internal.site.village.home_page import main_ledger_item
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
 
 
 class LedgerYear(NamedTuple):
-    """One year of one ``item``: its published periods, oldest first, and those that are held back.
+    """One year: its published periods, oldest first, and those that are held back.
 
-    ``url`` is the address of its bill. Only a year that ``has_rows`` knows its single payments.
+    ``url`` is the address of its bill. Where statements count, ``item`` is theirs, and ``ledgers`` is the
+    year by its ledgers alone, if it has any.
     """
 
     year: int
@@ -29,7 +40,7 @@ class LedgerYear(NamedTuple):
     summaries: tuple[LedgerSummary, ...]
     held_back: tuple[Resource, ...]
     url: str
-    has_rows: bool
+    ledgers: LedgerYear | None = None
 
     @property
     def income(self) -> Decimal:
@@ -56,27 +67,47 @@ def _ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
     by_year: dict[int, list[Resource]] = {}
     ledger = _ledger_item(village_data)
     for name in (STATEMENTS, ledger) if _has_address(village_data) else ():
-        own: dict[int, list[Resource]] = {}
-        for resource in counted_once(village_data.items.get(name, ())):
+        for resource in village_data.items.get(name, ()):
             is_counted = resource.is_held_back or resource.path in village_data.summaries
             if is_counted and not resource.item.is_private and money_factor(unit_of(resource)):
-                own.setdefault(resource.period.end.year, []).append(resource)
-        by_year |= own
-    natures = {
-        name for items in village_data.config.catalogue.versions.values() for name in items[-1].natures
+                by_year.setdefault(resource.period.end.year, []).append(resource)
+    apart = {
+        name for item in village_data.config.catalogue.latest() if item.natures for name in set_apart(item)
     }
-    return tuple(
-        LedgerYear(
-            year,
-            resources[0].item.name,
-            tuple(
-                as_ledger(village_data.summaries[r.path], natures) for r in resources if not r.is_held_back
-            ),
-            tuple(r for r in resources if r.is_held_back),
-            bill_url(village_data, ledger, year),
-            resources[0].item.name != STATEMENTS,
+
+    def bill(year: int, item: str, resources: Sequence[Resource]) -> LedgerYear:
+        shown = tuple(
+            as_ledger(village_data.summaries[r.path], apart) for r in resources if not r.is_held_back
         )
-        for year, resources in sorted(by_year.items(), reverse=True)
+        held = tuple(r for r in resources if r.is_held_back)
+        return LedgerYear(year, item, shown, held, bill_url(village_data, ledger, year))
+
+    years = []
+    for year, resources in sorted(by_year.items(), reverse=True):
+        ledgers = [one for one in resources if one.item.name == ledger]
+        stated = counted_once(
+            [one for one in resources if one.item.name != ledger and _tells_more(village_data, one, ledgers)]
+        )
+        rest = [one for one in ledgers if not any(one.period.overlaps(other.period) for other in stated)]
+        whole = bill(
+            year, STATEMENTS if stated else ledger, sorted(stated + rest, key=lambda one: one.period)
+        )
+        years.append(whole._replace(ledgers=bill(year, ledger, ledgers)) if stated and ledgers else whole)
+    return tuple(years)
+
+
+def _tells_more(village_data: VillageData, statement: Resource, ledgers: Sequence[Resource]) -> bool:
+    """Return whether a statement has all that the ledgers of its days have, and a month that they lack."""
+    if ledgers and not statement.item.ledger:
+        return False
+    within = [one for one in ledgers if one.period.overlaps(statement.period)]
+    named = entities_of(files_of(village_data, statement))
+    return not within or (
+        not months_of([statement.period])
+        <= months_of(one.period for one in within) | nil_months(village_data, within[0])
+        and not statement.is_held_back
+        and village_data.is_whole(statement)
+        and (not named or named >= entities_of(within))
     )
 
 
@@ -86,6 +117,14 @@ def bill_of(village_data: VillageData, resource: Resource) -> str:
     if resource.item.is_private or name != _ledger_item(village_data) or not _has_address(village_data):
         return ""
     return bill_url(village_data, name, resource.period.end.year)
+
+
+def main_ledger_item(village_data: VillageData) -> str | None:
+    """Return the item whose monthly rows are the village's money: the first ledger kept in 元."""
+    for item in village_data.shown_items():
+        if item.has_check(RunningBalance) and item.schema.name_of("entity"):
+            return item.name
+    return None
 
 
 def _ledger_item(village_data: VillageData) -> str:

@@ -56,10 +56,13 @@ class YearPayments:
     """A year's ``payments``, the largest first, and their ``kinds`` by anchor."""
 
     def __init__(self, village_data: VillageData, year: LedgerYear) -> None:
+        has_all, year = year.ledgers is None, year.ledgers or year
         self._village_data, self._year = village_data, year
         self.url = f"{year_url(village_data, year.year)}payments/"
         self.payments = listed_payments(village_data, year.summaries)
-        self._is_complete = is_complete(village_data, [summary.resource for summary in year.summaries])
+        self._is_complete = has_all and is_complete(
+            village_data, [summary.resource for summary in year.summaries]
+        )
         sums = category_sums(year.summaries, is_income=False) if self.payments else []
         self._anchors = {name: f"k{min(n, _MOST_KINDS - 1)}" for n, (name, _sum) in enumerate(sums)}
         self._guests = {

@@ -16,7 +16,7 @@ from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import largest_unsorted
 from generator._internal.site.answers.ledger_wording import yuan
-from generator._internal.site.answers.remarks.caveats import can_compare, is_complete, partial_periods
+from generator._internal.site.answers.remarks.caveats import can_compare, is_complete
 from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
 from generator._internal.site.answers.year_answers import not_compared
@@ -36,7 +36,7 @@ from generator._internal.site.year.bill_parts import (
     share_of,
     side_rows,
 )
-from generator._internal.site.year.ledger_charts import FlowChart, flow_chart, in_yuan
+from generator._internal.site.year.ledger_charts import FlowChart, in_yuan, recent_flows
 from generator._internal.site.year.ledger_icons import icon_of
 from generator._internal.site.year.ledger_year import (
     LedgerYear,
@@ -145,10 +145,11 @@ def year_view(
     village_data: VillageData, year: LedgerYear, years: Sequence[LedgerYear], listing: YearPayments
 ) -> YearView:
     """Return the view of ``year``, one of the village's ``years``."""
-    item_title = translate_term(village_data.latest_item(year.item).title)
-    item_url = village_data.item_url(year.item)
+    items = [year.item, year.ledgers.item] if year.ledgers else [year.item]
+    titles = {name: translate_term(village_data.latest_item(name).title) for name in items}
+    item_title = _("、").join(titles.values())
     links = (
-        ListLink(_("看原表，下载"), item_title, None, item_url),
+        *(ListLink(_("看原表，下载"), titles[name], None, village_data.item_url(name)) for name in items),
         *(ListLink(_bill_title(other), "", None, other.url) for other in years if other is not year),
     )
     title = _name(village_data) if year is years[0] else _bill_title(year)
@@ -156,9 +157,7 @@ def year_view(
     if not year.summaries:
         return YearView(title, span, remarks, "", links)
     is_over = village_data.is_past(date(year.year, 12, 31))
-    source = _("{span}的「{item}」。").format(span=span, item=item_title) + (
-        _transfers_note(year) if year.has_rows else _("这一年只有汇总的数，没有逐笔的账。")
-    )
+    source = _("{span}的「{item}」。").format(span=span, item=item_title) + _source_note(year)
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
     lead, last_year = _lead(village_data, year, span, item_title), _last_year(village_data, year, years)
@@ -174,8 +173,8 @@ def year_view(
         equation=equation_of(village_data, year.summaries),
         parts=entity_parts(year.summaries),
         categories=tuple(_categories(village_data, year, listing)),
-        large=_large(village_data, listing) if listing.payments else None,
-        flows=flow_chart(year.summaries, item_url, partial_periods(village_data, year.item)),
+        large=_large(village_data, year, listing) if listing.payments else None,
+        flows=recent_flows(village_data, year.summaries),
         last_year=last_year,
         households=households,
         comparison_url=comparison_url(village_data.village),
@@ -206,15 +205,19 @@ def _lead(village_data: VillageData, year: LedgerYear, span: str, item_title: st
         heading=_("一共支出"),
         value=year.expense,
         unit=YUAN,
-    ).noting((*left_out(village_data, year), *passing_remarks(passing_sums(year.summaries))))
+        details=tuple(passing_remarks(passing_sums(year.summaries))),
+    ).noting(left_out(village_data, year))
 
 
 def _name(village_data: VillageData) -> str:
     return _("社区这一年") if village_data.village.kind == "community" else _("村里这一年")
 
 
-def _transfers_note(year: LedgerYear) -> str:
-    """Say that transfers are left out, where categories tell them from other entries."""
+def _source_note(year: LedgerYear) -> str:
+    """Say which months rest on statements, or that transfers are left out where categories tell them."""
+    if stated := months_of(one.resource.period for one in year.summaries if not one.resource.item.is_ledger):
+        wording = _("{months}按汇总表算。") if year.ledgers else _("这一年只有汇总的数，没有逐笔的账。")
+        return wording.format(months=months_text(stated))
     is_known = all(is_classified(summary.resource) for summary in year.summaries)
     return _("自家账户之间转钱不算收支。") if is_known else ""
 
@@ -288,11 +291,14 @@ def _rounded(value: Decimal) -> int:
     return int(value.to_integral_value(ROUND_HALF_UP))
 
 
-def _large(village_data: VillageData, listing: YearPayments) -> LargePayments:
+def _large(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> LargePayments:
     large, count = listing.large()[:_BARS], len(listing.payments)
     title = ngettext("看全部 {count} 笔支出", count).format(count=count)
+    finding = listing.large_sentence()
+    if year.ledgers and large:
+        finding = _("{span}，{text}").format(span=span_of(village_data, year.ledgers), text=finding)
     return LargePayments(
-        finding=listing.large_sentence(),
+        finding=finding,
         rows=tuple(payment_row(village_data, p, large[0].amount, *listing.notes_on(p)) for p in large),
         guests=listing.guests_sentence(),
         guests_url=listing.kind_url(GUESTS),

@@ -16,6 +16,7 @@ from generator._internal.tables.columns.column_plan import ColumnPlan
 from generator._internal.tables.heading.header_rows import BY_CAPTION
 from generator._internal.tables.rows.row_records import Record, TableRows
 from generator._internal.tables.schema_roles import account_columns
+from generator._internal.tables.sums.ledger_claims import amount_in, fill_balances
 from generator._internal.tables.table_reading import TableReading
 
 # How many days a date may precede that of the row above: if its month cell is empty, and otherwise.
@@ -41,7 +42,17 @@ def put_in_order(
         reading.findings.append(reporter.finding("sheet-newest-first"))
     openings = [record for record in records if record.is_opening]
     accounts = {tuple(r.cells[name] for name in account_columns(schema)) for r in records if not r.is_opening}
-    if moves_rows and len(openings) == 1 and len(accounts) == 1:
+    if openings and len(accounts) == 1 and _parts_months(openings[0], records, day):
+        above = records[: records.index(openings[0]) + 1]
+        if above[-1].cells[day] <= above[0].cells[day]:  # an undated opening was given the period's first day
+            above[-1].cells[day] = ""
+        is_read = not any(one.finding.is_error for one in reading.findings)
+        if is_read and reading.opening is None and fill_balances(above, schema, None):
+            left, came, went = (
+                amount_in(above[0], schema.name_of(role) or "") for role in ("balance", "income", "expense")
+            )
+            reading.opening = left - came + went
+    elif moves_rows and len(openings) == 1 and len(accounts) == 1:
         is_moved = records[0] is not openings[0]
         records.sort(key=lambda record: not record.is_opening)
         openings[0].cells.update(_missing_account_cells(openings[0], records[-1], schema))
@@ -57,6 +68,13 @@ def put_in_order(
         if not all(map(str.isdecimal, numbers)) or any(int(a) >= int(b) for a, b in pairwise(numbers)):
             for record in records:
                 record.cells[serial.name] = ""
+
+
+def _parts_months(opening: Record, records: list[Record], day: str) -> bool:
+    """Return whether a balance is brought forward between two months of one ledger."""
+    at = records.index(opening)
+    above, below = ({one.cells[day][:7] for one in part} - {""} for part in (records[:at], records[at + 1 :]))
+    return bool(above and below) and max(above) < min(below)
 
 
 def days_turning_back(reading: TableReading) -> Iterator[CellFinding]:

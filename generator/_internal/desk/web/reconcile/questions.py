@@ -8,6 +8,7 @@ from decimal import Decimal
 from enum import StrEnum
 from itertools import accumulate
 
+from generator._internal.checks.own_words import category_column
 from generator._internal.desk.web.import_cache import (
     FIGURE_DIFFERS,
     NAME_CODES,
@@ -197,7 +198,7 @@ def _about_words(tab: Tab, table: ImportedTable) -> Iterator[Question]:
     for record in table.draft.records:
         if found := doubts.get(_place(record)):
             facts = found.finding.facts
-            entry = _entry(table, record, record.cells[str(facts["column"])])
+            entry = _entry(table, record, record.cells[category_column(table.draft.item)[0]])
             entry = replace(entry, category=str(facts["likely"]))
             yield Question(Topic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry)
 
@@ -267,6 +268,10 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
 def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
     item = table.draft.item
     income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item.schema) or ("", ""))
+    if item.ledger:
+        kind, amount = (record.cells[item.schema.name_of(role) or ""] for role in ("kind", "amount"))
+        income, expense = (Decimal(amount or 0) * (kind == side) for side in item.schema.rows.statement[1:3])
+        item = item.ledger
     column = item.schema.name_of("category") or ""
     categories = tuple(item.suggested.get("income" if income else "expense", ()))
     return AskedEntry(

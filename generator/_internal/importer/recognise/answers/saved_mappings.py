@@ -87,16 +87,20 @@ class SavedMappings:
 
     def _replacing(self, mapping: ColumnMapping, item: str) -> ColumnMapping:
         """Return ``mapping`` without the answers that belong in words.csv."""
-        kept = {(line.column, line.word) for line in self.words if line.item == item}
+        versions = self._config.catalogue.versions
+        own = (line for line in self.words if item in (line.item, versions[line.item][-1].also_holds))
+        kept = {(line.column, line.word) for line in own}
         return replace(mapping, values={key: word for key, word in mapping.values.items() if key not in kept})
 
     def words_in(self, draft: ParsedTable) -> tuple[WordLine, ...]:
         """Return the new answers about words that a table has in its open lists."""
+        item = draft.item
+        lead = item.schema.name_of("lead") if item.ledger else None
         return tuple(
             line
             for line in self.words
-            if line.item == draft.item.name
-            and any(one.cells.get(line.column) == line.word for one in draft.records)
+            if line.item == (item.ledger or item).name
+            and any(one.cells.get(lead or line.column) == line.word for one in draft.records)
         )
 
     def word_file(self, village: Village, lines: Sequence[WordLine]) -> dict[Path, bytes]:

@@ -81,15 +81,6 @@ def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequ
     )
 
 
-def partial_periods(village_data: VillageData, item_name: str) -> set[Period]:
-    """Return the periods whose published tables are only a part."""
-    return {
-        period
-        for period, files in village_data.once(files_by_period, item_name).items()
-        if (shown := [one for one in files if not one.is_held_back]) and not is_complete(village_data, shown)
-    }
-
-
 def entities_of(resources: Sequence[Resource]) -> set[str]:
     """Return the accounting entities that have rows; only those that a schema lists, which name nobody."""
     entities: set[str] = set()

@@ -109,7 +109,7 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
 def _chart_labels(resource: Resource, table: Table, label_column: str) -> list[str]:
     """Return each row's label in the chart; of a long table only total rows get one, the others ""."""
     if len(table) <= _COMPARED_ROWS:
-        return [str(name or "") for name in table.column(label_column)]
+        return [str(name or "") for name in table.written_words(label_column)]
     total = resource.item.check(Total)
     by = [name for name in total.by if name in table.values] if total else []
     if total is None or not by:

@@ -134,7 +134,7 @@ def named_openings(table: Table, drawn: Mapping[str, Sequence[str]]) -> Mapping[
     label_column, category = map(table.schema.name_of, ("lead", "category"))
     if label_column is None or category is None:
         return {}
-    names, kinds = table.column(label_column), table.column(category)
+    names, kinds = table.written_words(label_column), table.column(category)
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
     differing = [column for column in accounts if len({column[row] for row in openings}) > 1]
@@ -158,7 +158,7 @@ def statement_html(resource: Resource, table: Table) -> Markup | None:
     if resource.item.layout != "statement" or None in roles or not len(table):
         return None
     sums: dict[tuple[str, str], dict[str, Decimal]] = {}
-    for entity, kind, label, value in zip(*(table.column(name) for name in roles if name), strict=True):
+    for entity, kind, label, value in zip(*map(table.written_words, filter(None, roles)), strict=True):
         line = sums.setdefault((kind or "", label or ""), {})
         if entity in line or value is None:
             return None
