@@ -30,7 +30,7 @@ fields:
   - {name: 监票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 计票人, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 唱票人, type: string, optional: true, constraints: {maxLength: 200}}
-  - {name: 当选人, type: string, role: outcome, optional: true, fillers: [名单, 人员, 者, 最终, 正式, 新一届, 村, 村委会, 主任, 副主任, 委员, 成员, 同志, 为, 和, 票, and, as, list, candidates, chair, director, deputy, member, members], constraints: {maxLength: 200}}
+  - {name: 当选人, type: string, role: outcome, optional: true, fillers: [名单, 人员, 者, 最终, 正式, 新一届, 村, 村委会, 主任, 副主任, 委员, 成员, 同志, 为, 和, 票, 以, 得, 新, 新任, 本届, 连任, 过半, 过半数, 选举, 结果, 结论, 妇女, 村民委员会, was, were, is, the, new, village, committee, head, result, outcome, with, votes, and, as, list, candidates, chair, director, deputy, member, members], constraints: {maxLength: 200}}
   - {name: 公示期, type: string, optional: true, constraints: {maxLength: 200}}
   - {name: 公布单位, type: string, optional: true, constraints: {maxLength: 200}}
 parts:
@@ -39,8 +39,8 @@ parts:
     fields:
       - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
       - {name: 投票日, type: date, example: "2026-04-18", role: date, constraints: {required: true}}
-      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记, 应参选, 应参加, 应参加投票, 有选举权], fillers: [全村, 本村, 共有, 登记, 选民, 代表, 总, 人, 数, total, number of, no of, num, count, voters], constraints: {minimum: "0"}}
-      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], fillers: [实际, 本次, 选民, 村民, 代表, 总, 人, 数, total, number of, no of, num, count, voter, voters, who, actual], constraints: {minimum: "0"}}
+      - {name: 登记选民, type: integer, unit: 人, example: "812", role: registered, aliases: [选民总数, 登记参加选举, 参加选举登记, 应参选, 应参加, 应参加投票, 有选举权], fillers: [的, 村民, 在册, 全村, 本村, 共有, 登记, 选民, 代表, 总, 人, 数, total, number of, no of, num, count, voters], constraints: {minimum: "0"}}
+      - {name: 参加投票, type: integer, unit: 人, example: "702", role: voted, aliases: [实际投票, 参加选举, 参选], fillers: [的, 到场, people, 实际, 本次, 选民, 村民, 代表, 总, 人, 数, total, number of, no of, num, count, voter, voters, who, actual], constraints: {minimum: "0"}}
       - {name: 委托投票, type: integer, unit: 人, example: "35", role: proxies, constraints: {minimum: "0"}}
       - {name: 本人投票, type: integer, unit: 人, example: "667", role: self, constraints: {minimum: "0"}}
       - {name: 中心会场, type: integer, unit: 人, example: "430", role: centre, constraints: {minimum: "0"}}
@@ -61,8 +61,8 @@ parts:
       keys:
         轮次: [round]
         投票日: [日期, 选举日, 选举日期, 选举时间, 投票日期, date, election_date, election_day]
-        登记选民: [登记选民数, 登记选民人数, 选民人数, 选民数, 选民, 应到, 应到人数, 应到选民, 应到代表, 应参选人数, registered, registered_voters, voters_registered, eligible, eligible_voters, electorate, total_voters]
-        参加投票: [投票人数, 实到, voted, turnout, votes_cast, ballots_cast, participants, voters_present, 到会, 参会, 参与投票, 投票选民]
+        登记选民: [登记选民数, 登记选民人数, 选民人数, 选民数, 选民, 应到, 应到人数, 应到选民, 应到代表, 应参选人数, registered, registered_voters, voters_registered, eligible, eligible_voters, electorate, on_roll, total_voters]
+        参加投票: [投票人数, 实到, 到场, 到场投票, cast, voting, voted, turnout, votes_cast, ballots_cast, participants, voters_present, 到会, 参会, 参与投票, 投票选民]
         委托投票: [proxy_votes, proxies]
         参选率: [投票率, turnout, voter_turnout, turnout_rate, turnout_percent]
         发出选票: [issued, 发放, distributed]
@@ -93,29 +93,30 @@ parts:
     title: 候选人得票
     fields:
       - {name: 轮次, type: string, example: 首次投票, role: round, spellings: {首次投票: ["1", 一, 第一轮, 第1轮, 首轮, 第一次, 第一轮投票, 第一次投票, 正式选举, first, first round, round 1], 另行选举: ["2", 二, 第二轮, 第2轮, 第二次, 第二轮投票, 第二次投票, second, second round, round 2, runoff], 再次投票: ["3", 三, 第三轮, 第3轮, 第三次, third, third round, round 3]}, constraints: {required: true, enum: [首次投票, 另行选举, 再次投票]}}
-      - {name: 职务, type: string, example: 主任, role: post, fillers: [竞选, 候选, 参选, 拟任, 当选, 补选, 应选, 名称, sought, contested], constraints: {required: true}}
+      - {name: 职务, type: string, example: 主任, role: post, fillers: [竞选, 候选, 参选, 拟任, 补选, 应选, 名称, 村, 村委会, 村民委员会, 主任, 副主任, 委员, 妇女, 候选人, 选举, 计票, 得票, 票数, 情况, 统计, 结果, sought, contested, village, committee, chair, director, head, deputy, member, members, candidates, votes, results, tally], constraints: {required: true}}
       - {name: 姓名, type: string, example: 甲某某, role: candidate, aliases: [候选人, 候选人姓名], fillers: [候选人, 正式, candidate, full, of], constraints: {required: true, maxLength: 60}}
       - {name: 性别, type: string, example: 女, role: sex, spellings: {男: [male, m], 女: [female, f]}, constraints: {enum: [男, 女]}}
-      - {name: 提名, type: string, example: 正式候选人, role: nominated, constraints: {enum: [正式候选人, 另选人]}}
+      - {name: 提名, type: string, example: 正式候选人, role: nominated, spellings: {另选人: [另选, 另提, 其他, 其它, 非候选人, write-in, write-ins, other, others]}, fillers: [他人, 人, 人员, 者, 候选人, 得票, 票, 情况, 名单, candidates, votes], constraints: {enum: [正式候选人, 另选人]}}
       - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
       - {name: 得票, type: integer, unit: 票, example: "421", role: votes, aliases: [得票数, 票数, 赞成票], fillers: [合计, 共计, 总计, 总, 最终, 实际, 所, 获, 票, 数, total, number of, no of, num, count, votes, received, won, obtained], constraints: {required: true, minimum: "0"}}
       - {name: 反对, type: integer, unit: 票, example: "120", role: against, aliases: [反对票], fillers: [票, 数, total, number of, no of, num, count, votes], constraints: {minimum: "0"}}
       - {name: 弃权, type: integer, unit: 票, example: "30", role: abstained, aliases: [弃权票], constraints: {minimum: "0"}}
-      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], spellings: {当选: [是, 已当选, √, ✓, ✔, ✅, ☑, 连任, 当选主任, 当选副主任, 当选委员, elected, re-elected, won, win, winner, "yes", "y", "true"], 未当选: [否, 落选, 不当选, 未选上, 未过半, 未过半数, ×, ✗, ✘, not elected, unelected, lost, defeated, "no", "n", "false"], 进入另行选举: [进入第二轮, 进入下一轮, runoff]}, fillers: [是否, 与否, 选举, 投票, 表决, 最终, 情况, 状态, 标记, is, election, final, "?"], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
+      - {name: 结果, type: string, example: 当选, role: outcome, aliases: [是否当选, 当选情况, 选举结果], spellings: {当选: [是, 已当选, √, ★, ✓, ✔, ✅, ☑, 连任, 当选主任, 当选村主任, 当选为主任, 当选为副主任, 当选为委员, 当选村委会主任, 当选为村委会主任, 当选副主任, 当选委员, elected, re-elected, won, win, winner, "yes", "y", "true"], 未当选: [否, 落选, 不当选, 未选上, 未过半, 未过半数, ×, ✗, ✘, not elected, unelected, lost, defeated, "no", "n", "false"], 进入另行选举: [进入第二轮, 进入下一轮, runoff]}, fillers: [人, 人员, 名单, 否, 是否, 与否, 选举, 投票, 表决, 最终, 情况, 状态, 标记, is, election, final, "?"], constraints: {required: true, enum: [当选, 未当选, 进入另行选举]}}
       - {name: 备注, type: string, optional: true, constraints: {maxLength: 200}}
     primaryKey: [轮次, 职务, 姓名]
-    unshown: [序号, 编号, 名次, 排名, 得票率, 得票比例, 年龄, 政治面貌, 文化程度, 学历, 民族, 组, 组别, "no", number, id, rank, percent, percentage, share, vote_share, age, group]
+    unshown: [正字, 序号, 编号, 名次, 排名, 得票率, 得票比例, 年龄, 政治面貌, 文化程度, 学历, 民族, 组, 组别, "no", number, id, rank, percent, percentage, share, vote_share, age, group]
     short:
       ask: [姓名, 职务, 得票, 结果]
       keys:
         轮次: [round]
         职务: [职位, 岗位, position, post, office, role, running_for]
         姓名: [名字, name, candidate, 被选举人, 参选人姓名, nominee]
+        提名: [备注]
         性别: [sex, gender]
         得票: [赞成, votes, vote_count, 同意, 赞同, for, yes_votes, in_favour, in_favor]
         反对: [against, 不同意, 不赞成, no_votes]
         弃权: [abstain, abstained]
-        结果: [当选, 备注, result, outcome, status, elected, won, winner]
+        结果: [当选, 选上, 备注, result, outcome, status, elected, won, winner]
         备注: [说明, note, notes, remark, remarks]
       may_lack: [职务, 结果, 备注]
       defaults: {轮次: 首次投票}
@@ -201,7 +202,7 @@ short:
     公布单位: [发布, 发布单位, 落款, 单位, issued_by, certified_by]
     投票: [投票情况, 选票, 轮次, rounds, turnout, voters, ballots]
     职数: [应选, 应选名额, 应选人数, 应选职数, 名额, seats]
-    候选人: [候选人得票, 候选人名单, 选举结果, 计票结果, 得票情况, 结果, candidates, results, tally, positions, offices, races]
+    候选人: [得票, 票数, 得票数, 得票统计, votes, 候选人得票, 候选人名单, 选举结果, 计票结果, 得票情况, 结果, candidates, results, tally, positions, offices, races]
 disclosure:
   category: election
   question: 谁当选了，得了多少票，过半没有？

@@ -3,9 +3,9 @@ title: 财务收支
 description: 逐笔列出的现金和银行存款收支明细，按核算主体和账户分别结余
 fields:
   - {name: 序号, type: string, example: "001", constraints: {required: true, unique: true, pattern: "[0-9]{3,6}"}}
-  - {name: 日期, type: date, example: "2026-09-03", role: date, aliases: [日, 记录日期, 记账时间, 记账日期, 时间, 发生日期, 发生时间, 业务日期, 入账日期, 入账时间, 交易日期, 交易时间, 收支日期, 收支时间, 支付日期, 年月日, date, day, transaction date, entry date, posting date], constraints: {required: true}}
+  - {name: 日期, type: date, example: "2026-09-03", role: date, fillers: [收入, 支出, 收款, 付款], aliases: [日, 记录日期, 记账时间, 记账日期, 时间, 发生日期, 发生时间, 业务日期, 入账日期, 入账时间, 交易日期, 交易时间, 收支日期, 收支时间, 支付日期, 年月日, date, day, transaction date, entry date, posting date], constraints: {required: true}}
   - {name: 凭证号, type: string, example: 记-001, role: voucher, aliases: [凭证编号, 字号, 凭证字号, 凭证, 记账凭证号, 凭单号, 凭证号码, 凭证号数, 凭证种类及号数, 凭证种类和号数, voucher, voucher no, voucher number, ref, ref no, reference, receipt, receipt no, receipt number]}
-  - {name: 摘要, type: string, example: 收二组鱼塘承包费, role: lead, aliases: [事由, 开支项目, 用途, 收支事由, 支出事由, 收入事由, 开支事由, 收入项目, 支出项目, 收支项目, 收入来源, 来源, 收入内容, 支出内容, 开支内容, 收支内容, 款项用途, 业务内容, 内容, 项目, 事项, 收支摘要, 业务摘要, 交易摘要, 摘要说明, 项目名称, 经济业务内容, 开支项目及事由, 事由及说明, 事由说明, 收支说明, 款项内容, 交易说明, 用途说明, 支出用途, 收支项目及摘要, 附言, 交易附言, description, desc, summary, item, particulars, purpose, transaction, narrative], constraints: {required: true, maxLength: 200}}
+  - {name: 摘要, type: string, example: 收二组鱼塘承包费, role: lead, fillers: [或, 及, 来源, 收入, 支出, 收支, 开支, 具体, 主要, 款项, 业务, 内容, 名称, 明细, 说明], aliases: [明细, 事情, 业务说明, 收入名称, 支出名称, 款项名称, what for, 事由, 开支项目, 用途, 收支事由, 支出事由, 收入事由, 开支事由, 收入项目, 支出项目, 收支项目, 收入来源, 来源, 收入内容, 支出内容, 开支内容, 收支内容, 款项用途, 业务内容, 内容, 项目, 事项, 收支摘要, 业务摘要, 交易摘要, 摘要说明, 项目名称, 经济业务内容, 开支项目及事由, 事由及说明, 事由说明, 收支说明, 款项内容, 交易说明, 用途说明, 支出用途, 收支项目及摘要, 附言, 交易附言, description, desc, summary, item, particulars, purpose, transaction, narrative], constraints: {required: true, maxLength: 200}}
   - {name: 主体, type: string, example: 村集体, role: entity, default: 集体, description: 是谁的：村委会的，还是村集体经济组织的, aliases: [核算主体, 核算单位, entity], spellings: {村委会: [village committee, committee], 村集体: [village collective, collective, cooperative]}, constraints: {required: true, enum: [村委会, 村集体, 组级集体, 居委会]}}
   - {name: 账户, type: string, example: 银行, role: account, default: 未分账户, aliases: [资金账户, 账户类型, 结算方式, 支付方式, 付款方式, 收付方式, account], spellings: {现金: [cash, petty cash], 银行: [bank, bank account]}, constraints: {required: true, enum: [现金, 银行]}}
   - name: 类别
@@ -19,7 +19,7 @@ fields:
     words: [期初, 上月结转, 发包收入, 租赁收入, 经营收入, 投资收益, 财政补助, 社会捐赠, 利息, 其他收入, 干部报酬, 误工补贴, 办公费, 水电费, 维修养护, 工程建设, 公益事业, 环境卫生, 会议学习, 福利慰问, 税费, 分红, 内部转账, 其他支出, 借入款, 归还借款, 借出款, 收回借款, 押金, 代收代付, 存款投资]
   - {name: 收入, type: number, unit: 元, step: "0.01", example: "18000.00", role: income, aliases: [收入金额, 进, 增加, 本期收入, 收入数, 收方, 收方金额, 借方, 借方金额, 存入, 存入金额, 转入, 进账, 收入额, 收, 借方发生额, 本月收入, income, income amount, amount in, amount received, received, deposits], description: 冲销和退款写在原来的一栏，写成负数}
   - {name: 支出, type: number, unit: 元, step: "0.01", role: expense, aliases: [支出金额, 出, 减少, 本期支出, 支出数, 付方, 付方金额, 贷方, 贷方金额, 支取, 支取金额, 转出, 出账, 开支, 开支金额, 支出额, 支, 付, 贷方发生额, 本月支出, expense, expense amount, amount out, amount paid, paid, withdrawals], description: 冲销和退款写在原来的一栏，写成负数}
-  - {name: 结余, type: number, unit: 元, step: "0.01", example: "616120.38", role: balance, aliases: [余额, 期末余额, 账面余额, 账户余额, 结余金额, 结存, 结存金额, 结余数, 本期结余, 当前余额, 余, 余额数, 本月结余, 可用余额, balance, running balance], derived: true, constraints: {required: true}}
+  - {name: 结余, type: number, unit: 元, step: "0.01", example: "616120.38", role: balance, aliases: [存, 还剩, 余额, 期末余额, 账面余额, 账户余额, 结余金额, 结存, 结存金额, 结余数, 本期结余, 当前余额, 余, 余额数, 本月结余, 可用余额, balance, running balance, running total], derived: true, constraints: {required: true}}
   - {name: 备注, type: string, aliases: [附注, note, notes, remark, remarks, comment, comments], constraints: {maxLength: 300}}
   - {name: 关联, type: string, role: link, optional: true, description: 这笔钱是哪份合同、哪项工程的，如「合同 2024-03」；退款写原来的一笔，如「凭证 2026-07 记-008」}
   - {name: 决议, type: string, role: meeting, optional: true, aliases: [审议会议], description: 决定这笔钱的会议，写会议记录的文件名，如 2026-03-28--road}

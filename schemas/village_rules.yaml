@@ -32,7 +32,7 @@ parts:
       ask: [内容]
       keys:
         条: [序号, 编号, number, "no", id, article]
-        标题: [名称, 主题, title, heading, name, topic]
+        标题: [名称, 主题, 事项, title, heading, name, topic]
         内容: [正文, 条文, 项, 款, 子项, 细则, text, content, body, rule, description, points, items]
         章: [章节, 章名, 类别, chapter, section, category]
   步骤:
@@ -83,7 +83,7 @@ short:
     版本: [version, edition]
     适用范围: [scope]
     备注: [说明, note, notes, remarks, description]
-    条款: [条文, 内容, 正文, 章节, 章, articles, rules, clauses, chapters, sections, provisions, text, content]
+    条款: [条文, 条目, 规定, 规约, 内容, 正文, 章节, 章, articles, rules, clauses, chapters, sections, provisions, text, content]
     步骤: [制定过程]
     表决: [表决情况, 表决结果, vote, votes]
 disclosure:

@@ -34,6 +34,8 @@ def read(name: str, suffix: str, text: str):
         ("csv", "参加投票,500\n姓名,得票,备注\n主任\n甲春,301,当选\n乙夏,180,落选\n,选举委员会,2月8日\n"),
         ("yaml", f"election: {{voted: 500, positions: [{{title: 主任, candidates: {ENGLISH}}}]}}"),
         ("yaml", f"参加投票: 500\n主任: {PAIR}"),
+        ("yaml", "人数: {参加投票: 500}\n主任: {甲春: 301}\n另选他人: 乙夏180票\n结论: 甲春当选"),
+        ("csv", "实到,500\n姓名,职务,得票\n甲春,主任,301\n乙夏,主任,180\n经计票，甲春当选主任。"),
         ("yaml", f"实际参加投票人数: 500\n主任候选人: {UNMARKED}\n当选名单: {{主任: 甲春}}"),
         ("yaml", f"参加投票: 500\n主任: {{当选: 甲春, 候选人: {UNMARKED}}}"),
         ("csv", "实到,500\n姓名,职务,同意\n甲春,主任,301\n乙夏,主任,180\n当选人,主任,甲春"),
@@ -70,6 +72,10 @@ def test_a_tally_has_one_reading_in_any_layout(suffix: str, text: str):
         ("yaml", f"候选人: {PAIR.replace('301', '1,301')}", "yaml-quotes"),
         ("yaml", f"登计选民: 600\n候选人: {PAIR}", "key-unknown"),
         ("yaml", f"选举日:\n候选人: {PAIR}", "cell-required"),
+        ("yaml", f"候选人: {PAIR}\n自填: {{丙秋: 6}}", "key-unknown"),
+        ("yaml", f"候选人: {PAIR}\n来了: 500人", "key-unknown"),
+        ("csv", "姓名,得票,第二轮\n甲春,200,301\n", "key-unknown"),
+        ("yaml", f"候选人: {UNMARKED}\n说明: 当选的有甲春，乙夏", "winner-unmatched"),
         ("yaml", f"天气: 晴\n候选人: {PAIR}", "extra-unshown"),
     ],
 )
@@ -82,6 +88,19 @@ def test_only_the_record_names_a_winner(named: str, outcome: str | None):
     parts = read("election", "yaml", f"当选人: {named}\n候选人: {{甲春: 301, 乙夏: 180}}")[1]
 
     assert parts["候选人"].keys(("得票", "结果")) == [(301, outcome), (180, outcome and "未当选")]
+
+
+def test_names_and_addresses_are_no_rules():
+    _head, parts, findings = read("village_rules", "yaml", "条款: [扫路。]\n起草: 甲春\n住址: 东头第三家。")
+
+    assert parts["条款"].texts["内容"] == ["扫路。"]
+    assert [one.code for one in findings] == ["extra-unshown"]
+
+
+def test_front_matter_displaces_no_line_of_the_text():
+    head = read("village_rules", "md", "---\ntitle: 公约\n前言: 共守。\n---\n# 十不准\n互勉。\n1. 扫路。")[0]
+
+    assert head.texts["序言"] == ["十不准\n共守。\n互勉。"]
 
 
 CHAPTERS = ["总则|第一条|守约。", "卫生|第二条|不得：|（一）烧荒；|（二）倒土。", "第三条|拴狗。"]
@@ -103,6 +122,11 @@ POINTS = "[（一）烧荒；, （二）倒土。]"
             CHAPTERS,
         ),
         ("yaml", "条款:\n- 第一章：\n  - 守约。\n  - 拴狗。", ["第一章|第一条|守约。", "第二条|拴狗。"]),
+        (
+            "yaml",
+            "宗旨: 共守。\n章:\n- {章: 卫生, 条款: [{内容: 扫路。, 罚: 5元}], 例外: 雨天免。}\n违约: 批评。",
+            ["宗旨|共守。", "卫生|第一条|扫路。|罚：5元", "例外|雨天免。", "违约|批评。"],
+        ),
         ("yaml", "条款: {卫生: 扫路。}", ["第一条|卫生|扫路。"]),
         ("md", "# 公约\n## 卫生\n- 扫路\n  - 每周\n- 拴狗", ["卫生|第一条|扫路|· 每周", "第二条|拴狗"]),
         ("md", "# 公约\n## 卫生\n扫路。\n## 安全\n防火。", ["卫生|第一条|扫路。", "安全|第二条|防火。"]),

@@ -52,6 +52,7 @@ def test_no_kind_of_file_in_the_sample_is_marked():
         ("election", "Title: x\ncandidates: [{Name: A, votes: 3, result: elected}]", []),
         ("election", "选举日: 2026年9月20日\n登记选民: 1,036人\n候选人: [{票数: 3, 结果: 是}]", []),
         ("village_rules", "条款: [爱护公物。, {第一章 总则: [不乱倒垃圾。]}]", []),
+        ("village_rules", "条款: [爱护公物。]\n违约处理: 批评教育。", []),
         ("settings/township", "{name: 东山镇, code: '9999'}", ["code"]),
         ("settings/people", "editors: [{name: jia, role: 报账员, place: [dong]}]", ["editors/0"]),
     ],

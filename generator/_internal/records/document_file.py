@@ -171,7 +171,9 @@ def _without_unstated(
     findings = [x for x in findings if x.code not in _UNSTATED or x.place.column not in excused]
     # A key that was not understood may be the absent one.
     is_absent = any(one.code == "key-absent" for one in findings)
-    return [one for one in findings if not is_absent or one.code != "extra-unshown"]
+    lacks_results = any(one.name_of("outcome") in excused for one in parts.values())
+    explained = {"extra-unshown": is_absent, "winner-unmatched": lacks_results}
+    return [one for one in findings if not explained.get(one.code)]
 
 
 def _yaml_finding(problem: YamlProblem, file: str, reader: TableReader, keys: Container[str]) -> Finding:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -16,6 +17,8 @@ from generator._internal.records.document_keys import field_for, leaves, main_li
 from generator._internal.records.table_reader import TableReader
 from generator._internal.tables.columns.extra_columns import Extra, extra_findings
 
+_NAMED = re.compile(r"(?:^|；)[^\d第一二三四五六七八九十]{2,}(?:：\d{1,5}(?:；|$)|\d+ ?(?:票|votes))")
+_HEADED, _PERSONS = re.compile(r"(?i)(?:得票|轮|round).*：[\d票；]+$"), re.compile(r"(?:\d,?)?\d{3}[人名]?")
 _Rows = Sequence[tuple[tuple[str | int, ...], Mapping[str, Any]]]
 
 
@@ -56,6 +59,16 @@ def _with_keys(schema: TableSchema) -> tuple[Field, ...]:
     return tuple(replace(field, aliases=keys_of(field, schema)) for field in schema.fields)
 
 
+def _counted(key: str, texts: Sequence[str], schema: TableSchema, present: set[str]) -> str:
+    """Return what a key of a tally may hold, and so cannot be left off: votes, or a count that is absent."""
+    voters, text = [*filter(None, map(schema.name_of, ("registered", "voted")))], "；".join(texts)
+    if (voters or schema.name_of("votes") in present) and (
+        _NAMED.search(text) or _HEADED.search(f"{key}：{text}")
+    ):
+        return "候选人、轮次、姓名、得票"
+    return "、".join(name for name in voters if name not in present and _PERSONS.fullmatch(text))
+
+
 def _judged(
     rows: _Rows, schema: TableSchema, present: set[str], document: YamlText, file: str, reader: TableReader
 ) -> Iterator[Finding]:
@@ -87,6 +100,8 @@ def _judged(
         elif key in inline and not any(texts[key]):
             # In {得票: 1,203} the comma has cut a value short, and made a key of the rest.
             yield Finding.of("yaml-quotes", place, what=_("内容里有英文逗号"))
+        elif key.lower() not in schema.unshown and (known := _counted(key, texts[key], schema, present)):
+            yield Finding.of("key-unknown", place, key=shown, known=known)
         else:
             extras.append(Extra(key, shown, place, texts[key]))
     yield from extra_findings(extras, schema, present | remarks)

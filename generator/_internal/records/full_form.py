@@ -16,8 +16,8 @@ from generator._internal.formats.cells.article_numbers import is_article
 from generator._internal.formats.cells.normalise_label import listed_word
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, main_list, names_list, role_for, row_of
-from generator._internal.records.list_entries import COUNT, ListEntries, ShapeError, caption_cell, holds_votes
-from generator._internal.records.typed_articles import number_articles, take_chapters
+from generator._internal.records.list_entries import COUNT, ListEntries, ShapeError, caption_cell, tally_keys
+from generator._internal.records.typed_articles import is_rule, number_articles, take_chapters, take_own_keys
 from generator._internal.records.winners import mark_results
 
 _Parts = Mapping[str, TableSchema]
@@ -28,7 +28,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     """Return ``document`` with the schema's keys and spellings, and the lines of the file as typed."""
     if not isinstance(document.value, dict):
         return document
-    document = _unwrapped(document, head)
+    document = _unwrapped(document, head, parts)
     rest, main, doubts = dict(document.value), main_list(parts), list(document.doubts)
     lists: _Lists = {}
     for name in sorted(parts, key=lambda name: name != main):
@@ -37,8 +37,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
             rows = _take_list(rest, name, entries, head, parts)
             take_chapters([row.cells for row in rows if row.cells], parts[name])
             lists[name] = [row for row in rows if row.cells]
-        if entries.winners:
-            rest.setdefault(head.name_of("outcome"), entries.winners)
+        rest = entries.for_head | rest
         doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
     top = _head(rest, document, head, parts)
     unwritten = [name for name, rows in lists.items() if not rows]
@@ -52,6 +51,8 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
         _drop_part_counts(lists[main], parts[main])
         doubts += _spread(top, lists, head, parts)
         doubts += mark_results(top, lists[main], head, parts[main])
+    elif lists.get(main) and parts[main].name_of("label"):
+        take_own_keys(top, lists[main], head, parts[main])
     lists = {name: lists[name] for name in parts if lists.get(name)}
     for name, rows in lists.items():
         _share_with_head(rows, parts[name], top)
@@ -61,17 +62,21 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     return replace(document, value=top.cells | values, lines=lines, doubts=tuple(doubts))
 
 
-def _unwrapped(document: YamlText, head: TableSchema) -> YamlText:
-    """Return ``document`` with the keys that stand under its name, as under ``election:``, in its head."""
+def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
+    """Return ``document`` with the keys that are only grouped, as under ``election:``, in its head."""
+    main, outer = main_list(parts), [head, *(one for one in parts.values() if one.short.in_head)]
     for key, inner in document.value.items():
-        if (
-            isinstance(inner, dict)
-            and role_for(key, head) == "lead"
-            and inner.keys().isdisjoint(document.value)
-        ):
+        if not isinstance(inner, dict) or any(names_list(key, name, head) for name in parts if name != main):
+            continue
+        is_own = main and not field_for(key, head) and not tally_keys(inner, head, parts[main])
+        # A day or a place under such a key may be of anything, and so may the counts of one round.
+        fields = [field for name in inner for one in outer if (field := field_for(name, one))]
+        is_group = is_own and any(field.is_numeric or field.role in ("lead", "outcome") for field in fields)
+        is_group = is_group and 2 * len(fields) > len(inner) and "轮次" not in caption_cell(key, parts[main])
+        if (is_group or role_for(key, head) == "lead") and inner.keys().isdisjoint(document.value):
             lines = {path[1:] if path[:1] == (key,) else path: line for path, line in document.lines.items()}
-            outer = {name: value for name, value in document.value.items() if name != key}
-            return replace(document, value=outer | inner, lines=lines)
+            rest = {name: value for name, value in document.value.items() if name != key}
+            return _unwrapped(replace(document, value=rest | inner, lines=lines), head, parts)
     return document
 
 
@@ -87,11 +92,13 @@ def _take_list(
     )
     keys = [name] if name in rest else list(others)[:1]
     if is_prose and not keys:
-        groups = [key for key in rest if is_article(key)]
+        own = [key for key in rest.keys() - parts if not (isinstance(rest[key], str) or field_for(key, head))]
+        are_chapters = all(is_rule(key, rest[key], head) for key in own)
+        groups = [key for key in rest if is_article(key) or (are_chapters and key in own)]
+        if not groups and not own:
+            groups = [key for key in rest if not field_for(key, head) and is_rule(key, rest[key], head)]
     else:
-        groups = [key for key in rest if is_main and key not in keys and holds_votes(rest[key], schema)]
-        # Beside the list itself, only a further round belongs to it.
-        groups = [key for key in groups if not keys or schema.name_of("round") in caption_cell(key, schema)]
+        groups = [key for key in tally_keys(rest, head, schema) if is_main and key not in (*keys, *parts)]
     rows = [row for key in keys if rest[key] for row in entries.rows((key,), rest[key])]
     if groups:
         rows += entries.rows((), {key: rest[key] for key in groups})
@@ -150,9 +157,11 @@ def _spread(top: Row, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterat
     schema, varied = parts[main], []
     owners = [name for name in lists if name != main and parts[name].short.defaults]
     posts = [top.cells.pop(key) for key in list(top.cells) if role_for(key, schema) == "post"]
+    # Where only one post is named, those whom voters wrote in stand for it too.
+    named = list({str(post) for row in lists[main] if (post := row.cells.get(schema.name_of("post") or ""))})
     for row in lists[main]:
-        if posts:
-            row.cells.setdefault(schema.name_of("post") or "", posts[0])
+        if posts or (len(named) == 1 and schema.name_of("nominated") in row.cells):
+            row.cells.setdefault(schema.name_of("post") or "", (posts or named)[0])
         for key in [key for key, cell in row.cells.items() if cell and not field_for(key, schema)]:
             part = next((name for name in owners if field_for(key, parts[name])), "")
             about = _row_about(row, lists[part], parts[part]) if part else None

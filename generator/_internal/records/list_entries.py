@@ -15,12 +15,18 @@ from generator._internal.formats.cells.article_numbers import (
     is_article,
     style_of,
 )
-from generator._internal.formats.cells.compounds import keys_of
-from generator._internal.formats.cells.normalise_label import listed_word
+from generator._internal.formats.cells.compounds import cores, keys_of
+from generator._internal.formats.cells.normalise_label import folded, listed_word
 from generator._internal.model.item import TableSchema
 from generator._internal.records.document_keys import Row, field_for, leaves, names_list, role_for, row_of
+from generator._internal.records.typed_articles import is_rule, passage
 
 COUNT = re.compile("[0-9]{1,9}")
+# An ordinal begins the name of a group or a ballot box, and these words are in that of a count.
+_NO_NAME = r"[第一二三四五六七八九十]|[^\d（(]*(?:[票选]|[合总小]计|人数|(?i:total|ballot|valid|vote))"
+_VOTES = re.compile(
+    rf"(?!{_NO_NAME})([^\d:：]{{2,30}}?)(?:[得获以]|[:：（( ]*)(\d[\d,]*) ?(?:票|votes|$)(\D*)"
+)
 _Path = tuple[str | int, ...]
 # After a Chinese colon, YAML folds the entries below it into the same text.
 _FOLDED_LIST = "： - "
@@ -30,21 +36,38 @@ class ShapeError(Exception):
     """A value is no list of rows."""
 
 
-def holds_votes(value: object, schema: TableSchema) -> bool:
-    """Return whether a candidate's row stands in ``value``, at any depth."""
+def named_votes(value: object, schema: TableSchema) -> list[tuple[str, ...]]:
+    """Return name, votes and remark of each entry, if all are like 王明: 301 or 王明 301票 当选."""
+    found = [_VOTES.fullmatch(one) for text in leaves(value) for one in re.split(r"[、，；](?=\D+\d)", text)]
+    named = [match.groups() for match in found if match and not field_for(match[1], schema)]
+    return named if schema.name_of("votes") and len(named) == len(found) else []
+
+
+def holds_votes(key: str, value: object, schema: TableSchema) -> bool:
+    """Return whether a candidate stands in ``value``, at any depth. Bare counts need a key of a tally."""
+    if named_votes(value, schema):
+        post = schema.field_named(schema.name_of("post") or "")
+        return post.name not in caption_cell(key, schema) or "" in cores(folded(key), post.fillers)
     if isinstance(value, dict):
-        return any(role_for(key, schema) == "votes" or holds_votes(one, schema) for key, one in value.items())
-    return isinstance(value, list) and any(holds_votes(one, schema) for one in value)
+        return any(role_for(k, schema) == "votes" or holds_votes(k, one, schema) for k, one in value.items())
+    return isinstance(value, list) and any(holds_votes(key, one, schema) for one in value)
 
 
 def caption_cell(caption: str, schema: TableSchema) -> dict[str, str]:
     """Return the cell that a caption gives the rows under it: a word of a closed list, or else their post."""
-    closed = (field for field in schema.fields if field.role in ("round", "outcome"))
-    words = {field.name: word for field in closed if (word := listed_word(caption, field))}
+    closed = (field for field in schema.fields if field.role in ("round", "outcome", "nominated"))
+    words = {f.name: w for f in closed for x in cores(folded(caption), f.fillers) if (w := listed_word(x, f))}
     # 主任候选人 stand for 主任.
     keys = (re.escape(key) for f in schema.fields if f.role == "candidate" for key in keys_of(f, schema))
     post = re.sub(f"(?i)(?<=.)[ _]*(?:{'|'.join(keys) or '$'}).*", "", caption)
     return words or {schema.name_of("post") or "": post}
+
+
+def tally_keys(entry: Mapping[str, Any], head: TableSchema, schema: TableSchema) -> list[str]:
+    """Return the keys that hold candidates, but for a sentence or a list of winners that repeats some."""
+    counts = {key: {*COUNT.findall(str(one))} for key, one in entry.items() if holds_votes(key, one, schema)}
+    lists = [key for key in counts if role_for(key, head) != "outcome" and not isinstance(entry[key], str)]
+    return [key for key in counts if key in lists or counts[key].difference(*(counts[x] for x in lists))]
 
 
 class ListEntries:
@@ -54,13 +77,17 @@ class ListEntries:
         self._document, self._head, self._schema = document, head, schema
         self._chapter, self._text = schema.name_of("chapter") or "", schema.name_of("text") or ""
         self.unfolded: set[int] = set()
-        # What each post says of its winners, which belongs in the head.
-        self.winners: list[Any] = []
+        # What each post says of its winners, and a chapter's keys too many, which are judged in the head.
+        self.for_head: dict[str, Any] = {}
 
     def rows(self, at: _Path, value: Any) -> Iterator[Row]:
         """Yield the rows of the list ``value``; raises ShapeError."""
         if self._chapter and _is_running_text(value):
             yield from self._running_text(at, value)
+        elif named := named_votes(value, self._schema):
+            for name, votes, remark in named:
+                cells = {"姓名": name, "得票": votes, "备注": remark.strip(" ,，。()（）")}
+                yield row_of(cells, {}, self._document.line_of(*at, name), self._schema)
         elif isinstance(value, str):
             raise ShapeError
         elif isinstance(value, dict):
@@ -85,7 +112,9 @@ class ListEntries:
             return
         lines = {key: self._document.line_of(*at, key) for key in entry}
         has_fields = any(field_for(key, schema) for key in entry)
-        if any(holds_votes(one, schema) for one in entry.values()):
+        is_named = any(role_for(key, schema) == "candidate" and isinstance(entry[key], str) for key in entry)
+        is_candidate = is_named and any(role_for(key, schema) == "votes" for key in entry)
+        if not is_candidate and tally_keys(entry, self._head, schema):
             yield from self._grouped(at, entry, lines)
         elif not has_fields and (pair := _pair(entry, schema)):
             yield from (row_of({pair[0]: key, pair[1]: entry[key]}, {}, lines[key], schema) for key in entry)
@@ -100,9 +129,10 @@ class ListEntries:
     def _grouped(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[Row]:
         """Yield the candidates of a post or round, each with what is stated for them all."""
         schema, name = self._schema, self._schema.name_of("candidate") or ""
-        groups = [key for key, value in entry.items() if holds_votes(value, schema)]
+        groups = tally_keys(entry, self._head, schema)
         named = [key for key in entry if key not in groups and role_for(key, self._head) == "outcome"]
-        self.winners += (entry[key] for key in named if entry[key])
+        for key in named:
+            self.for_head.setdefault(key, []).append(entry[key])
         shared = row_of({key: entry[key] for key in entry if key not in groups + named}, lines, 0, schema)
         shared.cells.pop(schema.name_of("votes") or "", None)  # their total is no candidate's
         titles = [key for key in shared.cells if key == name or role_for(key, self._head) == "lead"]
@@ -133,16 +163,21 @@ class ListEntries:
         roles = {key: role_for(key, schema) for key in entry}
         lists = [key for key, value in entry.items() if not isinstance(value, str)]
         texts = [key for key in entry if roles[key] == "text"]
-        others = [key for key in entry if key not in lists]
-        named = {roles[key] for key in others}
-        if len(lists) == 1 and named <= {"chapter", "lead", "number"} and ("chapter" in named or not texts):
-            yield Row({self._chapter: " ".join(entry[key] for key in others)}, {}, line)
-            yield from self.rows((*at, lists[0]), entry[lists[0]])
+        titles = [key for key in entry if key not in lists and roles[key] in ("chapter", "lead", "number")]
+        inner = [key for key in lists if key in texts or names_list(key, "条款", self._head)]
+        if not texts or {*inner} - {*texts} or ("chapter" in roles.values() and texts == inner):
+            yield Row({self._chapter: " ".join(entry[key] for key in titles)}, {}, line)
+            for key, value in (one for one in entry.items() if one[0] not in titles):
+                if key in lists and (key in inner or not inner):
+                    yield from self.rows((*at, key), value if inner else {key: value})
+                elif key in texts or is_rule(key, value, self._head):
+                    yield passage(key, value, lines[key], schema)
+                else:
+                    self.for_head.setdefault(key, value)
             return
-        cells = {key: value for key, value in entry.items() if key not in texts}
-        yield row_of(
-            cells | {self._text: "\n".join(leaves([entry[key] for key in texts]))}, lines, line, schema
-        )
+        text = "\n".join(leaves([entry[key] for key in texts]))
+        cells = dict((self._text, text) if key in texts else (key, entry[key]) for key in entry)
+        yield row_of(cells, lines, line, schema)
 
     def _running_text(self, at: _Path, value: str | list[str]) -> Iterator[Row]:
         from generator._internal.records.prose.rules_text import articles_in
@@ -171,8 +206,5 @@ def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | No
     number, text = schema.name_of("number"), schema.name_of("text")
     if number and text and all(article_number(key) and isinstance(entry[key], str) for key in entry):
         return number, text
-    candidate, votes = schema.name_of("candidate"), schema.name_of("votes")
-    if candidate and votes and all(str(one)[:1].isdecimal() for one in entry.values()):
-        return candidate, votes
     names = tuple(field.name for field in schema.fields if field.name not in schema.short.defaults)
     return names if len(names) == 2 and names[0] in schema.primary_key else None

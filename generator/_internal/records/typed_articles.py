@@ -2,19 +2,57 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
+from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.formats.cells.article_numbers import (
     CHAPTER,
+    UNNUMBERED,
     article_number,
     label_before,
     split_numbers,
     usual_label,
 )
 from generator._internal.model.item import TableSchema
+from generator._internal.records.document_keys import Row, leaves
+from generator._internal.records.prose.frame import organisations
 
 Cells = dict[str, Any]
+# A full stop, a quantity that is no date or headcount, or more words than a name or label has.
+_SENTENCE = re.compile(
+    r"[。！]|[a-z]\.$|\d ?(?![年月日号组届人户名条])(?:[一-鿿]|yuan)|(?: [a-z]+){2}"
+    r"|[一-鿿]{7}|[一-鿿]{4}\W+[一-鿿]{4}"
+)
+
+
+def is_rule(key: str, value: object, head: TableSchema) -> bool:
+    """Return whether a key of the village's own holds sentences, and not names or labels."""
+    text = "、".join(leaves(value))
+    is_withheld = key.lower() in head.unshown or personal_heading(key, of_persons=True)
+    return bool(_SENTENCE.search(text)) and not is_withheld and not organisations(text)
+
+
+def passage(key: str, value: object, line: int, schema: TableSchema, role: str = "lead") -> Row:
+    """Return a row without a number, whose heading ``key`` has that ``role``."""
+    cells = {role: key, "label": UNNUMBERED, "text": "\n".join(leaves(value))}
+    return Row({schema.name_of(one) or key: cell for one, cell in cells.items()}, {}, line)
+
+
+def take_own_keys(top: Row, rows: list[Row], head: TableSchema, schema: TableSchema) -> None:
+    """Move the sentences under keys that are no field into their article, or among the articles."""
+    text, known = schema.name_of("text") or "", {field.name for field in schema.fields}
+    keys = {key for row in rows for key in row.cells.keys() - known if is_rule(key, row.cells[key], head)}
+    for cells in (row.cells for row in rows if keys & row.cells.keys()):
+        own = [key for key in cells if cells[key] and key in (text, *keys)]
+        texts = [cells[key] if key == text else {key: cells.pop(key)} for key in own]
+        cells[text] = "\n".join(leaves(texts))
+    known = {*head.short.keys, *(field.name for field in head.fields)}
+    for key in [key for key in top.cells if key not in known and is_rule(key, top.cells[key], head)]:
+        at = sum(row.line <= top.lines[key] for row in rows)
+        role = "lead" if rows[at:] else "chapter"
+        rows.insert(at, passage(key, top.cells.pop(key), top.lines[key], schema, role))
 
 
 def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:
@@ -44,16 +82,22 @@ def number_articles(rows: Sequence[Cells], schema: TableSchema) -> None:
     if not number or not text:
         return
     bare = [cells for cells in rows if number not in cells and isinstance(cells.get(text), str)]
+    bare = [cells for cells in bare if cells.get(label) != UNNUMBERED]
     for cells, (stated, rest) in zip(bare, split_numbers([cells[text] for cells in bare]), strict=True):
         if stated and label:
             cells.setdefault(label, label_before(cells[text], rest))
         if stated:
             cells.update({number: stated, text: rest})
-    last, before, heading = 0, 0, ""
+    last, before, heading, counted = 0, 0, "", ""
     for cells in rows:
+        heading = cells.get(chapter, heading)
+        if number not in cells and cells.get(label) == UNNUMBERED:
+            before += 1
+            cells[number] = str(before + last)
+            continue
         stated = article_number(str(cells.setdefault(number, str(last + 1))))
-        if label and cells.get(chapter, heading) != heading:
-            heading = cells[chapter]
+        if label and heading != counted:
+            counted = heading
             before += last if stated == "1" else 0
         last = int(stated or last + 1)
         if before and stated:

@@ -8,11 +8,14 @@ from collections.abc import Iterator, Sequence
 from generator._internal.config.yaml_result import YamlProblem
 from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.compounds import cores, keys_of
-from generator._internal.formats.cells.normalise_label import folded
+from generator._internal.formats.cells.normalise_label import folded, listed_word
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.document_keys import Row, field_for
+from generator._internal.records.document_keys import Row, field_for, leaves, role_for
+from generator._internal.records.list_entries import COUNT
 
-_ELECTED, _DEFEATED, _REMARK = "当选", "未当选", "备注"
+_ELECTED, _DEFEATED, _REMARK, _NOTE = "当选", "未当选", "备注", "说明"
+_WINS = re.compile(r"(?i)当选|选[上为出]|[连新]任|胜[出选者]|获胜|\b(?:elected|won|wins|winner)")
+_LOSES = re.compile(r"(?i)[未没不]\w?(?:当选|选上|过半)|落选|\b(?:not elected|lost)\b")
 
 
 def mark_results(top: Row, rows: list[Row], head: TableSchema, schema: TableSchema) -> Iterator[YamlProblem]:
@@ -23,20 +26,50 @@ def mark_results(top: Row, rows: list[Row], head: TableSchema, schema: TableSche
     for row in rows:
         if is_nothing(str(row.cells.get(outcome))):
             del row.cells[outcome]
-    if (named := top.cells.get(key)) and not is_nothing(named):
-        winners = _named_rows(named, rows, head.field_named(key), head, schema)
+    named = top.cells.get(key)
+    for text, line in list(_statements(top, rows, head, schema)):
+        winners = _named_rows(text, rows, head.field_named(key), head, schema)
         if not winners or any(row.cells.get(outcome, _ELECTED) != _ELECTED for row in winners):
-            yield YamlProblem("winner-unmatched", top.lines.get(key, 1))
+            yield YamlProblem("winner-unmatched", line)
             return
         for row in winners:
             row.cells[outcome] = _ELECTED
     races = [[row.cells.get(schema.name_of(role) or "") for role in ("round", "post")] for row in rows]
-    won = [race for race, row in zip(races, rows, strict=True) if outcome in row.cells]
-    if all(row.cells.get(outcome, _ELECTED) == _ELECTED for row in rows):
-        for race, row in zip(races, rows, strict=True):
-            # A remark may give the result in words of its own.
-            if race in won and (named or _REMARK not in row.cells):
-                row.cells.setdefault(outcome, _DEFEATED)
+    won = [race for race, row in zip(races, rows, strict=True) if row.cells.get(outcome) == _ELECTED]
+    only_winners = all(row.cells.get(outcome, _ELECTED) == _ELECTED for row in rows)
+    counts = [str(row.cells.get(schema.name_of("votes") or "")) for row in rows]
+    votes = [int(count) if COUNT.fullmatch(count) else 0 for count in counts]
+    for race, row, own in zip(races, rows, votes, strict=True):
+        # A remark may give the result in words of its own. Nobody is elected by less than a third.
+        is_rival = only_winners and race in won and (named or _REMARK not in row.cells)
+        others = (count for one, count in zip(races, votes, strict=True) if one in won and one[0] == race[0])
+        if is_rival or 3 * own < max(others, default=0):
+            row.cells.setdefault(outcome, _DEFEATED)
+
+
+def _statements(top: Row, rows: list[Row], head: TableSchema, part: TableSchema) -> Iterator[tuple[str, int]]:
+    """Yield each text that may say who won, with its line; "" where only the clerk can tell."""
+    name, outcome = part.name_of("candidate") or "", part.field_named(part.name_of("outcome") or "")
+    unmarked = [row for row in rows if name in row.cells and outcome.name not in row.cells]
+    for key, value in list(top.cells.items()):
+        text, is_own = "、".join(leaves(value)), not field_for(key, head)
+        if role_for(key, head) == "outcome" and text and not is_nothing(text):
+            yield text, top.lines.get(key, 1)
+        elif is_own or _WINS.search(text):
+            for clause in (key * is_own + one for one in re.split(r"[，。；;\n]|(?<=票)\s", text)):
+                wins, loses = _WINS.search(_LOSES.sub("", clause)), _LOSES.search(clause)
+                if any(str(row.cells[name]) in clause for row in unmarked) and (wins or not loses):
+                    yield clause if wins else "", top.lines.get(key, 1)
+                    if is_own and top.cells.pop(key, None):
+                        top.cells[_NOTE] = f"{top.cells.get(_NOTE, '')}\n{key}：{text}".strip()
+    is_open = unmarked == rows and not top.cells.get(head.name_of("outcome") or "")
+    for row in unmarked:
+        for key, text in ((key, _LOSES.sub("", str(value))) for key, value in row.cells.items()):
+            is_marked = _WINS.search(key + text) or listed_word(text, outcome) == _ELECTED
+            if key == _REMARK and _WINS.search(text):
+                yield f"{row.cells[name]}{text}", row.line
+            elif is_open and (is_marked or (key != name and str(row.cells[name]) in text)):
+                yield "", row.line
 
 
 def _named_rows(

@@ -70,6 +70,9 @@ def _document(item: DisclosureItem) -> _Json:
         document["properties"][name] = {"description": part.title, "items": row}
         if others := head.short.keys.get(name):
             document["patternProperties"][_any_of(others)] = {"$ref": f"#/properties/{name}"}
+    if main:
+        # A key of the village's own may hold a rule, or say who won.
+        document["additionalProperties"]["type"].append("string")
     return {"title": item.title, "description": item.description, "type": "object", **document}
 
 

@@ -536,9 +536,8 @@ RECORDS: dict[str, Wording] = {
         example="election/2026-02-09.csv 第 2 行「得票」 | part=候选人 | key=得票",
     ),
     "winner-unmatched": Wording(
-        N_("当选名单和候选人对不上，没有照它标出谁当选"),
-        N_("请核对姓名和职务；另选他人当选的，也列进候选人"),
-        "warning",
+        N_("从这里看不准哪位候选人当选"),
+        N_("请核对姓名和职务，并在每位候选人的「结果」里写明当选或未当选"),
         example="election/2026-02-09.csv 第 4 行",
     ),
     "value-varies": Wording(

@@ -12,7 +12,7 @@ from generator._internal.formats.cells.article_numbers import UNNUMBERED
 from generator._internal.formats.cells.damaged_text import without_unseen
 from generator._internal.formats.office.text_blocks import Paragraph
 from generator._internal.model.item import TableSchema
-from generator._internal.records.document_keys import field_for, main_list
+from generator._internal.records.document_keys import field_for, leaves, main_list
 from generator._internal.records.prose.articles import Article, article_rows, find_articles
 from generator._internal.records.prose.days import day_in, named_days
 from generator._internal.records.prose.frame import ISSUER, Lines, read_masthead, read_sign_off
@@ -33,20 +33,22 @@ def rules_document(text: str, head: TableSchema, parts: Mapping[str, TableSchema
     lines, name = markdown_lines(text.split("\n")), main_list(parts)
     if not lines and name in document.value:
         return document
-    found, body = _frame(lines, head)
+    record: dict[str, Any] = document.value
+    keys = {one.name: key for key in record if (one := field_for(key, head))}
+    found, body = _frame(lines, head, {field: record[key] for field, key in keys.items()})
     articles = find_articles(body)
     first = min(articles[0].headings | articles[0].texts) if articles else 0
     preamble = [line.text for number, line in body if number < first]
-    found[head.name_of("text") or ""] = "\n".join(preamble)
+    opening = head.name_of("text") or ""
+    earlier = leaves([found.get(opening, []), record.pop(keys.pop(opening, ""), [])])
+    found[opening] = "\n".join((*earlier, *preamble))
     # Rules date themselves before the first article or in the last; other days are of other things.
     dating = [*preamble, *(words for article in articles[-1:] for words in article.texts.values())]
     named = [pair for words in dating for pair in named_days(words, head, None)]
     for field in head.fields:
         if len(days := {day.isoformat() for key, day in named if day and key == field.name}) == 1:
             found.setdefault(field.name, days.pop())
-    record: dict[str, Any] = document.value
-    written = {one.name for key in record if (one := field_for(key, head))}
-    record |= {key: cell for key, cell in found.items() if cell and key not in written}
+    record |= {key: cell for key, cell in found.items() if cell and key not in keys}
     record[name] = list(article_rows(articles, parts[name]))
     document.lines.update({(name, index): min(one.texts) for index, one in enumerate(articles)})
     return document if articles else YamlText(None, {}, ())
@@ -63,35 +65,26 @@ def articles_in(texts: Sequence[str], schema: TableSchema) -> Iterator[tuple[int
         yield min(article.texts), {name: cell for name, cell in cells.items() if cell}
 
 
-def _frame(lines: Lines, head: TableSchema) -> tuple[dict[str, str], Lines]:
+def _frame(lines: Lines, head: TableSchema, written: Mapping[str, Any]) -> tuple[dict[str, str], Lines]:
     """Return the title, the labelled values and the sign-off by field, and the other lines."""
-    masthead, found = read_masthead(lines), {}
+    masthead = read_masthead(lines[:3])
+    found: dict[str, str] = {}
     body: list[tuple[int, Paragraph]] = []
     for number, line in lines:
         pair = _LABELLED.fullmatch(line.text)
         field = field_for(pair[1], head) if pair else None
-        if (
-            pair
-            and field
-            and field.name not in found
-            and field.type == "date"
-            and (day := day_in(pair[2], None))
-        ):
+        is_free = field and field.name not in (*found, *written) and field.role != "text"
+        if pair and field and is_free and field.type == "date" and (day := day_in(pair[2], None)):
             found[field.name] = day.isoformat()
-        elif (
-            pair
-            and field
-            and field.name not in found
-            and field.type == "string"
-            and field.role != "text"
-            and not body
-        ):
+        elif pair and field and is_free and field.type == "string" and not body:
             found[field.name] = pair[2]
         elif (number, line) not in masthead.title:
             body.append((number, line))
-    found.setdefault(head.name_of("lead") or "", masthead.text)
+    lead = head.name_of("lead") or ""
+    if masthead.text not in str(written.get(lead) or found.setdefault(lead, masthead.text)):
+        found[head.name_of("text") or ""] = masthead.text
     signed = read_sign_off(body)
-    if signed and body[-1][0] in signed.signers and ISSUER not in found:
+    if signed and body[-1][0] in signed.signers and ISSUER not in (*found, *written):
         found[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
         body = [one for one in body if one[0] not in signed.signers]
     return found, body
