@@ -48,7 +48,6 @@ def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
         ("姓名,确权面积,扣除面积,金额;田某甲,6,0.5,605;李某乙,4,1,330", "C2:sheet-column-matters"),
         ("姓名,家庭住址,金额;田某甲,石桥村一组,550;李某乙,青石村二组,330", "B2:sheet-column-matters"),
         ("姓名,本季金额,以前发放,合计;田某甲,550,50,600;李某乙,330,70,400", "D2:sheet-column-matters"),
-        ("姓名,撂荒面积,金额;田某甲,1,550;李某乙,2,330", "B2:sheet-heading-unknown"),
     ],
 )
 def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked: str):
@@ -58,7 +57,7 @@ def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked
 def test_a_heading_that_may_be_a_name_is_answered_by_its_letter():
     sheet = "帮手,业主,金额;曹春花,冯满仓,550;袁保田,董小军,330"
 
-    assert "B2:sheet-heading-unknown" in stops(imported(LIST, sheet))
+    assert stops(imported(LIST, sheet)) == ["A2:sheet-heading-unknown"]
     assert column(imported(LIST, sheet, (), B列="户主"), "户主") == ["冯满仓", "董小军"]
 
 

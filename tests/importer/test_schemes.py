@@ -45,11 +45,50 @@ def lists(county: NewCounty) -> list[Path]:
         ("名单", "透析补助发放表", ("--slug", "2"), "透析补助：承诺已写好，网上只有合计"),
         ("名单", "失能老人高龄津贴发放表", (), "失能老人高龄津贴：承诺已写好，网上只有合计"),
         ("名单", "低保户电费补贴发放表", (), "低保户电费补贴：承诺已写好，网上只有合计"),
+        ("低产茶园改造补助", "", (), "低产茶园改造补助：承诺已写好，姓名"),
+        ("脱贫户养牛补助", "", (), "脱贫户养牛补助：承诺已写好，网上只有合计"),
+        ("生活补助", "", (), "生活补助：承诺已写好，网上只有合计"),
         ("名单", "柳树村农村低保金发放表", (), "低保：承诺已写好，姓名"),
     ],
 )
 def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, options, said):
     assert f"第三季度 {said}" in display(county, f"{title}\n{PAID}", *options, name=name)
+
+
+@pytest.mark.parametrize(
+    ("table", "row"),
+    [
+        ("茶农,茶园面积,标准,金额;岩某温,2,300元/亩,600;玉某香,3,每亩300元,900", "岩某温,2,亩,300.00,600.00"),
+        ("姓名,月数,标准,金额;岩某温,2,按档次,600;玉某香,3,按档次,700", "岩某温,2,月,,600.00"),
+        ("姓名,撂荒面积,金额;岩某温,1,550;玉某香,2,330", "岩某温,,,,550.00"),
+        ("序号,地块,权利人,财政补助;1,南洼,扎西卓玛,600;2,北坡,次仁央宗,900", "扎西卓玛,,,,600.00"),
+    ],
+)
+def test_columns_are_known_by_their_cells_and_last_words(county: NewCounty, table: str, row: str):
+    display(county, table.replace(";", "\n"))
+
+    assert lists(county)[0].read_text("utf-8").split()[1] == f"001,,{row},"
+
+
+@pytest.mark.parametrize(
+    ("table", "errors"),
+    [
+        ("转出方,转入方,地类,金额;张某山,李某英,水田,600;王某海,赵某花,水田,900", 1),
+        ("姓名,茶园面积,标准,金额;岩某温,2,300元/亩,600;玉某香,3,300元/亩,990", 1),
+        ("姓名,组,面积,补助;岩某温,一组,2,300;玉某香,一组,3,300", 1),
+        ("姓名,组,中央补贴,县级补贴;岩某温,一组,200,70;玉某香,一组,300,90", 2),
+    ],
+)
+def test_a_doubtful_person_or_amount_is_never_guessed(county: NewCounty, table: str, errors: int):
+    file = county.write("名单.csv", table.replace(";", "\n"))
+
+    assert county.run("import", str(file), *PLACE, code=1).count("错误：") == errors
+
+
+def test_a_column_s_scheme_outranks_the_file_s_name(county: NewCounty):
+    said = display(county, "姓名,政策,金额\n张大山,森林生态效益补偿,50\n", name="公益林补偿")
+
+    assert "森林生态效益补偿：承诺已写好，姓名" in said
 
 
 def test_an_unknown_scheme_shows_names_only_once_the_county_lists_it(county: NewCounty):

@@ -71,7 +71,7 @@ CASES: list[tuple[str, Sheet, str]] = [
     (THIRD, paid("高龄津贴和残疾人补贴发放名单"), SCHEME),
     (THIRD, paid(tab="残疾人补贴"), SCHEME),
     (THIRD, paid(tab="低保"), SCHEME),
-    (THIRD, paid("补贴发放名单", above="补贴项目：农机购置补贴"), SCHEME),
+    (THIRD, paid("补贴发放名单", above="补贴项目：农机购置补贴"), "sheet-path-conflict"),
     ("高龄津贴/第三季度残疾人补贴", paid("青石村补贴发放名单"), SCHEME),
     (THIRD, paid("YEAR年7-12月高龄津贴发放名单"), PERIOD),
     (THIRD, paid("YEAR年5-9月高龄津贴发放名单"), f"{PERIOD} 年5-9月」"),
@@ -154,7 +154,7 @@ def test_a_sheet_in_a_folder_is_filed_only_where_all_its_texts_agree(county: Pat
         (paid("2023年第四季度高龄津贴发放名单"), "--period 2023Q3", PERIOD),
         (paid("残疾人两项补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
         (paid("耕地地力保护补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
-        (paid("2023年7-8月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", "sheet-span-shorter"),
+        (paid("2023年7-8月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", ""),
         (paid("2023年7-9月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", ""),
     ],
 )

@@ -107,6 +107,7 @@ class ImportOptions:
     check_identity: IdentityCheck | None = None
     links: Mapping[LinkKey, bool] | None = None
     has_own_files: bool = False  # the files are our records, whose balances follow the edits
+    has_typed_period: bool = False  # the period was not offered by a form
     renews_commitments: bool = False  # an unchanged list is a correction if no commitment matches it
     reverted: Callable[[str], bytes | None] | None = None  # by display path, a table that was taken back
 
@@ -387,8 +388,10 @@ def _add_table(
         table.hold()
     elif clash := clash_with_records(table, config):
         table.hold(clash)
-    elif part := part_of_period(table, options.confirmed.values):
-        table.hold(part)
+    elif part := part_of_period(table, options.confirmed.values, is_typed=options.has_typed_period):
+        if part.is_error:
+            table.hold()
+        table.findings.append(CellFinding(part, draft.sheet))
     elif (
         options.replaces
         and not options.has_own_files

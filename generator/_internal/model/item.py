@@ -64,6 +64,7 @@ class Field:
     spellings: tuple[tuple[str, str], ...] = ()
     # Words that a heading or key may have around a name of the field, and still mean it.
     fillers: tuple[str, ...] = ()
+    heads: tuple[str, ...] = ()
     # A number is written to its ``step``, but may have more decimals.
     may_be_finer: bool = False
     words: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""A table of one month never passes for its quarter unasked."""
+"""A table of one month never passes for its quarter unremarked."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_the_desk_asks_about_a_month_and_never_calls_the_next_one_published(desk
 
 
 @pytest.mark.parametrize(("item", "sheet"), [("subsidy", LIST), ("cadre_pay", PAY)], ids=["list", "pay"])
-def test_the_command_asks_about_a_month_and_never_calls_the_next_one_the_same(
+def test_the_command_speaks_of_a_month_and_never_calls_the_next_one_the_same(
     tmp_path: Path, item: str, sheet: str
 ):
     county = lean_sample(tmp_path / "county", item, villages=("qingxi/qingshi",))
@@ -56,9 +56,11 @@ def test_the_command_asks_about_a_month_and_never_calls_the_next_one_the_same(
         return done.returncode, done.stdout + done.stderr
 
     code, said = imported("10月")
-    assert (code, list(county.glob(f"content*/*/*/{item}/2026Q4*"))) == (1, [])
+    is_written = any(county.glob(f"content*/*/*/{item}/2026Q4*"))
+    assert (code, is_written) == ((0, True) if item == "subsidy" else (1, False))
+    assert "sheet-span-shorter" in said
     (reply,) = re.findall(r"--map (\S+=只有这一次)", said)
-    assert imported("10月", "--map", reply)[0] == 0
+    assert is_written or imported("10月", "--map", reply)[0] == 0
 
     for code, said in (imported("11月", "--map", reply), imported("第四季度", name="11月")):
         assert (code, said_of("sheet-span-repeated") in said) == (1, True)

@@ -242,6 +242,7 @@ def import_sheets(
         rows=given_rows(rows, files),
         figures=given_figures(figures, outstanding),
         keeps_folders=True,
+        has_typed_period=identity.period is not None,
         masks_names=masks_names,
     )
     named_paths, files = files, files_in(files)

@@ -343,6 +343,7 @@ def _field(section: Section, privacy: Mapping[str, str]) -> Field:
         description=section.text("description", ""),
         aliases=section.texts("aliases"),
         fillers=section.texts("fillers"),
+        heads=section.texts("heads"),
         constraints=constraints | {"enum": list(words)} if words else constraints,
         words=words,
         privacy=privacy.get(name, ""),

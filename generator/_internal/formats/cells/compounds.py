@@ -23,9 +23,8 @@ def fields_meant(text: str, schema: TableSchema) -> list[Field]:
     found = [
         (extra, field)
         for field in schema.fields
-        for core, extra in cores(
-            name if unit in (field.unit, *COUNTERS.get(field.unit, ())) else word, field.fillers
-        ).items()
+        for form in ((name, word) if unit in (folded(field.unit), *COUNTERS.get(field.unit, ())) else (word,))
+        for core, extra in cores(form, field.fillers).items()
         if core in _folded(keys_of(field, schema))
     ]
     fewest = min((extra for extra, _field in found), default=0)

@@ -42,6 +42,7 @@ _PARTY = lazy_regex(
     "(?:[收领付交缴借]款|报[销账]|领取)(?:人|单位|方(?![式法向]))|对方|经[办手]|(?:审批|批准|签批)人|姓名"
 )
 _OTHER_PERIOD_OR_PLAN = lazy_regex("上年|去年|上期|上季|上月|往年|累计|计划|预算|应收|应付|应发|拖欠|尚欠")
+_OTHER_THING = lazy_regex("[上去往][年期季月]|计划|[未欠]|均(?!.*标准)|全村|家庭|last|previous|unpaid")
 # What may appear in brackets without changing what a column means; (上年) would.
 _NEUTRAL = lazy_regex(
     r"(?:单位:?)?(?:人民币)?(?:[十百千万亿]{0,2}元|[亩个人户月次份件条天时分元]|公顷|平方米|平米|m2|平方公里|小时|人次|工日|公斤|吨|%)"
@@ -259,9 +260,6 @@ class Vocabulary:
         if ("借" in whole or "贷" in whole) and (side := self.side_in_brackets(label)):
             return side
         whole = folded(plain_heading(self.in_chinese(label)))
-        name, _bracket, unit = whole.removesuffix(")").rpartition("(")
-        if (counted := self._names.get(name)) and unit == folded(counted.unit) and whole not in self._names:
-            return counted
         stripped, notes = without_brackets(whole)
         known_field = self._names.get(stripped)
         # 收入（借方）: what appears in the brackets is another name of the same column.
@@ -273,9 +271,12 @@ class Vocabulary:
         found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
         if found is None and stripped.upper() in SERIAL:
             return self.serial_field
-        if found is None and len(meant := fields_meant(stripped, self.schema)) == 1:
-            return meant[0]
-        return found
+        for words in (stripped, whole):
+            if found is None and len(meant := fields_meant(words, self.schema)) == 1:
+                return meant[0]
+        headed = (one for one in self.schema.fields if stripped.endswith(one.heads))
+        own = (one for one in headed if not personal_heading(whole, of_persons=True))
+        return found or next((one for one in own if not _OTHER_THING.search(whole)), None)
 
     def _ledger_field(self, words: str) -> Field | None:
         """Return the column of a ledger that a heading made of usual words means, or None."""

@@ -20,7 +20,7 @@ _FACTORS = {
 # Units that clerks write beside a number: none of them changes what the number is.
 MEASURES = (
     *("亩", "公顷", "平方米", "平方公里", "人", "户", "小时", "分", "吨", "公斤", "株", "头", "工日"),
-    *("月", "次", "袋", "个", "台", "件", "间", "处", "座", "口", "栋", "套", "辆"),
+    *("月", "次", "袋", "个", "台", "件", "间", "处", "座", "口", "栋", "套", "辆", "只", "箱"),
 )
 # Other ways to write a unit.
 _UNIT_ALIASES = {"m2": "平方米", "平米": "平方米", "平方": "平方米", "hm2": "公顷", "km2": "平方公里"}
@@ -42,6 +42,9 @@ _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
     r"[多余]?(?:[万亿]元?|[元圆块角])|[¥￥][0-9,.]+|[0-9]+\.[0-9]{2}(?![0-9.])"
 )
+_RATE = lazy_regex(
+    r"(?:每(\D+?)(?:补[贴助]?)?)?([0-9.,]+(?:万?元)?)(?i:yuan|cny|rmb)?(?:(?:[/每]|per)(\D+2?))?"
+)
 # Other measure words that count the same things as a unit.
 COUNTERS = {"人": ("名", "位", "票"), "张": ("票", "份"), "票": ("张",)}
 
@@ -52,6 +55,12 @@ def split_measure(text: str) -> tuple[str, str]:
     written = (unit for unit in (*_UNIT_ALIASES, *MEASURES) if text.endswith(unit))
     found = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")
     return text.removesuffix(found), _UNIT_ALIASES.get(found, found)
+
+
+def split_rate(text: str) -> tuple[str, str]:
+    """Return a normalised rate's figure and what it is per, or "": 300元 and 亩 of 300元/亩 or 每亩300元."""
+    match = _RATE.fullmatch(text)
+    return (match[2], match[1] or match[3]) if match and (match[1] or match[3]) else (text, "")
 
 
 def measure_in(text: str) -> str:
@@ -93,7 +102,7 @@ def stated_factor(text: str) -> Decimal | None:
 
 def unit_counted(heading: str) -> str:
     """Return the unit that the word of a heading counts in: 月 of 发放月数; "" for none."""
-    words = {"面积": "亩"} | {f"{unit}数": unit for unit in "亩月人户次头台株袋"}
+    words = {"面积": "亩"} | {f"{unit}数": unit for unit in "亩月人户次头台株袋只箱"}
     return next((unit for word, unit in words.items() if without_brackets(heading)[0].endswith(word)), "")
 
 

@@ -170,8 +170,8 @@ def _table_schema(written: Mapping[str, Any]) -> TableSchema:
 
 def _field(written: Mapping[str, Any]) -> Field:
     name, kind, role, unit = (str(written.get(key, "")) for key in ("name", "type", "role", "unit"))
-    aliases, fillers = (tuple(map(str, written.get(key) or ())) for key in ("aliases", "fillers"))
-    return Field(name, kind, {}, role, unit, aliases=aliases, fillers=fillers)
+    aliases, fillers, heads = (tuple(map(str, written.get(x) or ())) for x in ("aliases", "fillers", "heads"))
+    return Field(name, kind, {}, role, unit, aliases=aliases, fillers=fillers, heads=heads)
 
 
 def _word(heading: str) -> str:

@@ -10,7 +10,7 @@ from generator._internal.formats.cells.amounts import is_nothing, is_plain_decim
 from generator._internal.formats.cells.grid import Cell, Grid, text_cell
 from generator._internal.formats.cells.header_names import is_unshown_heading
 from generator._internal.formats.cells.normalise_label import normalise_label
-from generator._internal.formats.cells.units import money_factor, split_measure, unit_of_heading
+from generator._internal.formats.cells.units import money_factor, split_measure, split_rate, unit_of_heading
 from generator._internal.tables.heading.footers import is_footer
 from generator._internal.tables.heading.header_rows import HeadingLabel, MappedColumn
 from generator._internal.tables.rows.row_kinds import RowKind, closing_word, role_of, total_word
@@ -80,7 +80,7 @@ def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
     text = normalise_label(cell.exact or cell.text)
     if is_plain_decimal(text):
         return Decimal(text) * factor
-    amount = read_amount(split_measure(text)[0].removeprefix("+"))
+    amount = read_amount(split_measure(split_rate(text)[0])[0].removeprefix("+"))
     if amount is None:
         return None
     return amount.number if amount.has_unit else amount.number * factor

@@ -163,7 +163,7 @@ def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
 def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
     """Return a row of texts above numbers, if possible with a known heading; the clerk can map the rest."""
     min_headings, unknown = _MIN_MATCHES + bool(vocabulary.sides), None
-    money = [field.name for field in vocabulary.schema.fields if vocabulary.of_persons and field.unit == "元"]
+    names = [field.name for field in vocabulary.schema.fields if vocabulary.of_persons and field.role]
     for row in range(min(len(grid.rows) - 1, _SEARCHED_ROWS)):
         heading = heading_at(grid, row, 1)
         if heading is None or len(set(heading.texts)) < min_headings or any(map(read_amount, heading.texts)):
@@ -171,7 +171,7 @@ def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
         is_known = any(
             is_serial_heading(label)
             or vocabulary.field_of("", label.lower)
-            or vocabulary.likely(label.lower, money)
+            or vocabulary.likely(label.lower, names)
             for label in heading.labels
         )
         if any(read_amount(cell.text) for cell in grid.rows[row + 1]):

@@ -18,6 +18,7 @@ from generator._internal.importer.recognise.columns.rate_columns import (
     doubt_amounts,
     place_monthly_sum,
     place_rates,
+    settle_worded_rates,
 )
 from generator._internal.importer.recognise.columns.rival_columns import settle_rivals
 from generator._internal.importer.recognise.layouts.category_columns import join_category_columns
@@ -47,6 +48,7 @@ class ColumnAdviser:
         take_product(draft)
         take_guesses(draft)
         take_names(draft)
+        settle_worded_rates(draft)
         place_rates(draft)  # a guess may be a rate too
         place_monthly_sum(draft)
         doubt_amounts(draft)

@@ -90,9 +90,10 @@ def check_dropped_columns(draft: BlockDraft) -> None:
 
 
 def _is_count(draft: BlockDraft, label: HeadingLabel) -> bool:
-    """Return whether a column counts things in a ledger that has its amounts: 数量 beside 金额."""
+    """Return whether a column counts things in a list, or in a ledger that has its amounts."""
     has_both = draft.in_role("income") is not None and draft.in_role("expense") is not None
-    return has_both and "数" in label.lower and "号" not in label.text and counts_things(label)
+    is_counted = draft.is_of_payments or (has_both and "数" in label.lower and "号" not in label.text)
+    return is_counted and counts_things(label)
 
 
 def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:

@@ -15,6 +15,7 @@ from generator._internal.importer.recognise.columns.column_sums import (
     sums_of,
 )
 from generator._internal.model.item import Field
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.columns.column_plan import BlockDraft
@@ -32,11 +33,16 @@ from generator._internal.tables.heading.header_rows import HeadingLabel
 _FILLER_WORDS = lazy_regex(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )
-_PARTIAL_OR_RATE = lazy_regex("未|余|剩|差|单|每|均|其中|自筹|自付|销售|上限|最[高低]|标准")
+_PARTIAL_OR_RATE = lazy_regex("未|余|剩|差|单|每|元/|均|其中|自筹|自付|销售|上限|最[高低]|标准")
 _NUMERIC_WORDS = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
 _BENEFIT = lazy_regex(
-    "补|津贴|[救资]助|奖|发|保障|低保|供养|[领兑拨]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐]|实"
+    "[补贴]|[合小]计|[救资]助|奖|发|保障|低保|供养|[领兑拨赔]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐户]|实"
+    "|(?i:(?<!un)paid|subsidy|grant|allowance|received)"
 )
+_NAME = lazy_regex(rf"(?:[{SURNAMES}]\D{{1,2}}|\D+[某*·]\D*)(?<![组队村屯寨庄])")
+_PERSON = lazy_regex("(?:[人户主者农民员方手]|[姓户]名|名字|主体|对象|(?i:name|[^b]er|ee|ant))$")
+_PAYEE, _PROXY = ("收款", "领款"), ("代", "监护", "联系")
+_COUNT = lazy_regex("面积|人口|[亩数量]")
 _MAX_GROUP_NUMBER = 99
 
 
@@ -47,8 +53,7 @@ def take_guesses(draft: BlockDraft) -> None:
     likely = {
         label: column
         for label in draft.unplaced
-        if not vocabulary.is_unshown(label.upper, label.lower)
-        and (column := vocabulary.likely(_without_period_word(draft, label), unmapped))
+        if not vocabulary.is_unshown(label.upper, label.lower) and (column := _likely(draft, label, unmapped))
     }
     likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
     # The amount comes first, since quantities are checked against it.
@@ -57,6 +62,11 @@ def take_guesses(draft: BlockDraft) -> None:
         is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
         if column.is_numeric and not is_unpaid and _fits_arithmetic(draft, label, column):
             should_map = not draft.labels_of(column.name)
+        elif column.role == "quantity" and draft.is_of_payments and draft.in_role("amount"):
+            # Beside a rate the item's product judges it; without one the amounts do not need it.
+            should_map = is_sole and (
+                bool(draft.in_role("standard")) or _is_unambiguous(draft, label, column)
+            )
         elif column.is_numeric and (is_unpaid or (is_sole and not _is_unambiguous(draft, label, column))):
             draft.ask_for_field(label)
             continue
@@ -92,22 +102,43 @@ def take_product(draft: BlockDraft) -> None:
 
 
 def take_names(draft: BlockDraft) -> None:
-    """Map the only column of different persons' names in a list that lacks its persons."""
-    name, found = draft.vocabulary.schema.name_of("person"), []
-    for label in draft.unplaced if draft.is_of_payments and not draft.labels_of(name) else ():
-        texts = draft.cells.texts(label).values()
-        has_names = 2 * sum(map(is_person, set(texts))) > len(draft.cells.entries)
-        if has_names and not draft.vocabulary.is_unshown(label.upper, label.lower):
-            found.append(label)
-    if name and len(found) == 1:
-        draft.take(found[0], draft.vocabulary.schema.field_named(name))
-        draft.say("sheet-heading-likely", found[0], name, column=name)
+    """Map the column that is most like the persons whom a list lacks; ask among equals."""
+    name = draft.vocabulary.schema.name_of("person")
+    if not name or not draft.is_of_payments or draft.labels_of(name):
+        return
+    signs = {label: _signs_of_names(draft, label) for label in draft.unplaced}
+    best = [label for label in signs if any(signs[label]) and signs[label] == max(signs.values())]
+    if len(best) == 1:
+        draft.take(best[0], draft.vocabulary.schema.field_named(name))
+        draft.say("sheet-heading-likely", best[0], name, column=name)
+    elif best:
+        draft.supplied.add(name)
+        draft.ask_for_field(best[0])
 
 
-def _without_period_word(draft: BlockDraft, label: HeadingLabel) -> str:
-    """Return a heading without the word for a list's own quarter: 季度发放金额 is its 发放金额."""
+def _signs_of_names(draft: BlockDraft, label: HeadingLabel) -> tuple[bool, ...]:
+    """Return whether most cells are surely names, the heading's head is a person, and most may be names."""
+    texts, half = set(draft.cells.texts(label).values()), len(draft.cells.entries) / 2
+    is_signer = draft.vocabulary.is_unshown(label.upper, label.lower) and not label.text.startswith(_PAYEE)
+    if is_signer or label.text.startswith(_PROXY) or draft.cells.figures(label) or len(texts) <= half:
+        return ()
+    is_sure = sum(bool(_NAME.fullmatch(text)) for text in texts) > half
+    is_headed = bool(_PERSON.search(without_brackets(label.text)[0]))
+    return is_sure, is_headed, is_sure or sum(map(is_person, texts)) > half
+
+
+def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field | None:
+    """Return the field that a heading holds the name of; else a list's amount, for a benefit of its time."""
+    vocabulary, amount = draft.vocabulary, str(draft.vocabulary.schema.name_of("amount"))
     is_quarterly = draft.is_of_payments and draft.span_word == "季"
-    return label.text.removeprefix("季度") if is_quarterly else label.text
+    words = label.text.removeprefix("本季度").removeprefix("季度") if is_quarterly else label.text
+    found = vocabulary.likely(words, unmapped)
+    if found or not draft.is_of_payments or counts_things(label) or not _BENEFIT.search(words):
+        return found
+    # One figure for all, beside a count, may be the rate; a sum may hold what was paid before.
+    is_flat = len(set(draft.cells.figures(label).values())) == 1
+    doubts = (OTHER_TIME.search(x.text) or (is_flat and _COUNT.search(x.text)) for x in draft.labels)
+    return None if any(doubts) else vocabulary.likely(words + amount, unmapped)
 
 
 def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
@@ -187,6 +218,7 @@ def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bo
         return True
     cells = draft.cells
     others = [other for other in draft.unplaced if other != label and cells.figures(other)]
+    others = [other for other in others if not (draft.is_of_payments and OWN_COST.search(other.text))]
     if column.unit == "元":
         others = [other for other in others if is_money_column(other, cells, cells.figures(label))]
     is_needed = column.is_required or column.role in ("income", "expense", "balance", "amount")

@@ -119,6 +119,8 @@ def fill_gaps(
         (r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error
     }
     undecided = series_columns(item) if computed and (records[0].row + 1, computed) in error_cells else ()
+    if item.is_private and any(one.finding.code == "sheet-heading-unknown" for one in plan.findings):
+        return  # the answer may supply what is missing
     for name in missing:
         if name not in (computed, *undecided) and not any(record.cells[name] for record in records):
             reading.findings.append(

@@ -21,6 +21,8 @@ _SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
 _OF_OWNER = lazy_regex(rf"(?:{_OWNER})(?:\(.*\))?$")
 _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
 _OF_SCHEME = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
+_OF_KIND = lazy_regex("(?i:项目?|名称|类[别型]?|内容|政策|事由|name|type|item|grant)$")
+_ENDS_IN_PAYMENT = lazy_regex("(?i:补[贴助偿奖]?|津贴|救助|奖励|..金|subsidy|grant|allowance)(?:[(].*)?$")
 _LABEL = lazy_regex(r".*?[本此]表[为是系]|[^:]*:")
 _NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
 _NOTE = lazy_regex("^(?:[备附]?注|(?:填表|编制)?说明)[0-9]*$")
@@ -141,8 +143,10 @@ def heads_schemes(label: str, item: DisclosureItem) -> bool:
 
 
 def _columns(grid: Grid, table: SheetTable, rows: Sequence[int], item: DisclosureItem) -> Iterator[SheetText]:
-    """Yield each value of a column that names what is paid."""
-    for heading in table.heading.labels:
-        if heads_schemes(label := normalise_label(heading.text), item):
-            values = {normalise_label(grid.rows[row][heading.column].text): row for row in reversed(rows)}
+    """Yield each value of a column that names what is paid, by its heading or else by its cells."""
+    headed = [heading for heading in table.heading.labels if heads_schemes(heading.text, item)]
+    for heading in headed or (table.heading.labels if item.open_schemes else ()):
+        label = heading.text
+        values = {normalise_label(grid.rows[row][heading.column].text): row for row in reversed(rows)}
+        if headed or (_OF_KIND.search(label) and all(map(_ENDS_IN_PAYMENT.search, values))):
             yield from (SheetText(Where.COLUMN, v, label, row, heading.column) for v, row in values.items())

@@ -90,6 +90,8 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
         titles = (text for text in texts if not (text.label or text.is_note or text.where is Where.LINE))
         names = set(islice(filter(None, (_name(text, item, grid, sheet) for text in titles)), 1))
     slugs = {_slug(name, item) for name in names}
+    if stated and len(slugs) == 1 and item.open_schemes and not (sheet.asked.slug or sheet.name.slug):
+        draft = replace(draft, slug="")  # what the sheet states outranks the file's name
     slug = _place(draft, slugs.pop() if len(slugs) == 1 else "", sheet)
     name, person = spelt_name(slug), item.schema.name_of("person")
     persons = {record.cells[person] for record in draft.records if person} - {""}
