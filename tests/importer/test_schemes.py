@@ -136,6 +136,12 @@ def test_fine_rates_and_committed_totals_are_shown_as_written(county: NewCounty)
     assert [figure for figure in (">2.125<", ">75.6213<", "1,234") if figure not in shown] == []
 
 
+def test_a_person_paid_as_much_as_all_others_is_no_total(county: NewCounty):
+    display(county, f"{PAID}王小河,二组,50\n赵长江,三组,900\n")
+
+    assert "total-unlabelled" not in county.run("check", "--all")
+
+
 def test_totals_are_imported_as_totals(county: NewCounty):
     county.run("import", str(county.write("汇总.csv", TOTALS)), *PLACE)
 

@@ -66,7 +66,7 @@ from generator._internal.importer.write.whole_books import clash_with_records, r
 from generator._internal.importer.write.whole_lists import lost_rows, part_of_period
 from generator._internal.importer.write.write_tables import write_tables
 from generator._internal.messages import _
-from generator._internal.model.finding import Finding, Place
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package
 from generator._internal.model.village import Village
@@ -388,10 +388,11 @@ def _add_table(
         table.hold()
     elif clash := clash_with_records(table, config):
         table.hold(clash)
-    elif part := part_of_period(table, options.confirmed.values, is_typed=options.has_typed_period):
-        if part.is_error:
-            table.hold()
-        table.findings.append(CellFinding(part, draft.sheet))
+    elif part := part_of_period(table, options.confirmed.values):
+        if options.has_typed_period and draft.item.is_private and target.state == ImportState.NEW:
+            table.findings.append(CellFinding(replace(part, severity=Severity.WARNING), draft.sheet))
+        else:
+            table.hold(part)
     elif (
         options.replaces
         and not options.has_own_files

@@ -16,6 +16,7 @@ from generator._internal.formats.cells.row_words import Role, may_hold_total, pr
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
+from generator._internal.model.surnames import SURNAMES
 from generator._internal.model.table import OF_WHICH, Table
 
 _MIN_ROWS = 3
@@ -91,11 +92,12 @@ def _stray_of_which_rows(resource: Resource) -> Iterator[Finding]:
 
 
 def _ends_with_sum(table: Table) -> bool:
-    """Return whether the last row has the figures of a total, whatever it is called.
+    """Return whether the last row has the figures of a total, under any name but a person's.
 
     One figure is often the sum of two others by chance, so that takes more rows or more columns.
     """
-    if len(table) < _MIN_ROWS:
+    persons = table.texts.get(table.schema.name_of("person") or "")
+    if len(table) < _MIN_ROWS or (persons and persons[-1][:1] in set(SURNAMES) - {"全"}):  # 全组 is a sum
         return False
     count = 0
     for field in table.schema.fields:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.cells.title_dates import as_quoted
@@ -15,7 +14,7 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.table_csv import parse_table_rows
 from generator._internal.messages import _
-from generator._internal.model.finding import Finding, Place, Severity
+from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 
 ROWS_LOST = "sheet-rows-lost"
@@ -26,10 +25,8 @@ PART_OF_PERIOD = "sheet-span-shorter"
 ONLY_ONCE = "这一期", "只有这一次"
 
 
-def part_of_period(
-    table: ImportedTable, answers: Mapping[tuple[str, str], str], *, is_typed: bool
-) -> Finding | None:
-    """Return the question or reminder about a table that tells of only a part of its period.
+def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> Finding | None:
+    """Return the question about a table that tells of only a part of its period.
 
     A record does not keep which part it was, so equal rows may as well be the next month's.
     """
@@ -41,9 +38,7 @@ def part_of_period(
     if not draft.is_partial or answers.get((ONLY_ONCE[0], words)) == ONLY_ONCE[1]:
         return None
     more = _("；这一期已经有一份，会被它换掉") if table.target.state == ImportState.DIFFERENT else ""
-    found = Finding.of(PART_OF_PERIOD, Place(table.file), words=words, more=more, **facts)
-    is_taken = is_typed and draft.item.is_private and table.target.state == ImportState.NEW
-    return replace(found, severity=Severity.WARNING) if is_taken else found
+    return Finding.of(PART_OF_PERIOD, Place(table.file), words=words, more=more, **facts)
 
 
 def lost_rows(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> Finding | None:
