@@ -202,8 +202,8 @@ def error_in(root: Path) -> SetupError:
         (ELECTION, "ballots: {rounds: 投票", "ballots: {rounds: 轮次", "disclosure.laws.ballots"),
         (
             ELECTION,
-            "赞成票], constraints: {required: true, ",
-            "赞成票], constraints: {",
+            "obtained], constraints: {required: true, ",
+            "obtained], constraints: {",
             "disclosure.laws.ballots",
         ),
         (ELECTION, "role: registered", "role: voters", "disclosure.laws.ballots"),

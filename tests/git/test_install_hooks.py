@@ -18,7 +18,7 @@ from tests.support.privacy.generators import citizen, mobile
 
 RNG = Random(23)
 PERSON, PHONE = str(citizen(RNG)), str(mobile(RNG))
-LEAK = f"户主,说明\n甲,{PHONE}\n"
+LEAK = f"事项,说明\n甲,{PHONE}\n"
 CLEAN = "事项,金额\n修路,100\n"
 FOREIGN = '#!/bin/sh\ncat >>"{log}"\necho ran >>"{log}"\nexit {code}\n'
 

@@ -183,3 +183,9 @@ def test_sums_by_category_are_a_statement_and_no_entries():
     report = imported("石桥村2026年10月财务收支情况公布表", sheet)
 
     assert (stops(report), [table.draft.item.name for table in report.placed]) == ([], ["finance_summary"])
+
+
+def test_sums_under_a_ledger_s_heading_get_one_message_that_asks_for_the_entries():
+    sheet = "摘要,金额;一、上月余额,100;二、本月总收入,90;1.补助,90;三、本月总支出,30;四、本月余额,160"
+
+    assert stops(imported("石桥村2026年10月财务收支明细", sheet)) == ["4:sheet-category-sums"]

@@ -49,5 +49,8 @@ def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: 
             named += (of_host.field_called(cell) for row in rows[index + 1 : index + 2] for cell in row)
             days = (_DAY.fullmatch(cell) for row in rows[index:] if len(row) > 2 for cell in row[:2])
             is_single = any(field and field.role in _SINGLE_ROLES for field in named)
+            # Rows that only a summary names are entries whose days are missing.
+            if host.schema.name_of("lead") in cells and guest.schema.name_of("lead") not in known:
+                return False
             return not is_single and not (host.is_ledger and any(days))
     return False

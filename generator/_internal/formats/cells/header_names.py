@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
-from generator._internal.formats.cells.compounds import fields_meant
+from generator._internal.formats.cells.compounds import fields_meant, keys_of
 from generator._internal.formats.cells.glossary import Glossary
 from generator._internal.formats.cells.normalise_label import (
     folded,
@@ -127,6 +127,12 @@ class Vocabulary:
         # A column's name takes precedence over another column's alias.
         names |= {folded(column.name): column for column in self.schema.fields}
         return names
+
+    @cached_property
+    def _any_key(self) -> re.Pattern[str]:
+        """Match what every compound holds. Each cell is tried as a heading, and most hold none."""
+        keys = (key for one in self.schema.fields for key in (*keys_of(one, self.schema), *one.heads))
+        return re.compile("|".join(re.escape(folded(key)) for key in keys))
 
     @cached_property
     def glossary(self) -> Glossary:
@@ -271,12 +277,14 @@ class Vocabulary:
         found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
         if found is None and stripped.upper() in SERIAL:
             return self.serial_field
+        if found or not self._any_key.search(stripped + whole):
+            return found
         for words in (stripped, whole):
-            if found is None and len(meant := fields_meant(words, self.schema)) == 1:
+            if len(meant := fields_meant(words, self.schema)) == 1:
                 return meant[0]
         headed = (one for one in self.schema.fields if stripped.endswith(one.heads))
         own = (one for one in headed if not personal_heading(whole, of_persons=True))
-        return found or next((one for one in own if not _OTHER_THING.search(whole)), None)
+        return next((one for one in own if not _OTHER_THING.search(whole)), None)
 
     def _ledger_field(self, words: str) -> Field | None:
         """Return the column of a ledger that a heading made of usual words means, or None."""
