@@ -30,7 +30,7 @@ DAMAGES: Sequence[tuple[str, int, str]] = (
     ("finance", 9, "三千"),
     ("subsidy", 0, "002"),
     ("subsidy", 2, ""),
-    ("subsidy", 4, "斤"),
+    ("subsidy", 4, "田"),
     ("subsidy", 6, "-0.01"),
 )
 _ROW = 5

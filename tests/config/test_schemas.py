@@ -144,4 +144,5 @@ def test_a_schema_that_changed_is_read_anew_and_what_did_not_is_known(county: Pa
     after = load_config(county).catalogue.latest()
 
     differing = [new.title for old, new in zip(before, after, strict=True) if new is not old]
-    assert differing == ["收支"]
+    # The statement borrows the ledger's categories.
+    assert differing == ["收支", "财务收支报表"]

@@ -19,7 +19,7 @@ def keys_of(field: Field, schema: TableSchema) -> tuple[str, ...]:
 def fields_meant(text: str, schema: TableSchema) -> list[Field]:
     """Return the fields of which ``text`` is a name; else those with the longest name among fillers."""
     word = folded(text)
-    name, _bracket, unit = word.removesuffix(")").partition("(")
+    name, _bracket, unit = word.removesuffix(")").rpartition("(")
     found = [
         (extra, field)
         for field in schema.fields
