@@ -19,7 +19,7 @@ fields:
     words: [期初, 上月结转, 发包收入, 租赁收入, 经营收入, 投资收益, 财政补助, 社会捐赠, 利息, 其他收入, 干部报酬, 误工补贴, 办公费, 水电费, 维修养护, 工程建设, 公益事业, 环境卫生, 会议学习, 福利慰问, 税费, 分红, 内部转账, 其他支出, 借入款, 归还借款, 借出款, 收回借款, 押金, 代收代付, 存款投资]
   - {name: 收入, type: number, unit: 元, step: "0.01", example: "18000.00", role: income, aliases: [收入金额, 进, 增加, 本期收入, 收入数, 收方, 收方金额, 借方, 借方金额, 存入, 存入金额, 转入, 进账, 收入额, 收, 借方发生额, 本月收入, income, income amount, amount in, amount received, received, deposits], description: 冲销和退款写在原来的一栏，写成负数}
   - {name: 支出, type: number, unit: 元, step: "0.01", role: expense, aliases: [支出金额, 出, 减少, 本期支出, 支出数, 付方, 付方金额, 贷方, 贷方金额, 支取, 支取金额, 转出, 出账, 开支, 开支金额, 支出额, 支, 付, 贷方发生额, 本月支出, expense, expense amount, amount out, amount paid, paid, withdrawals], description: 冲销和退款写在原来的一栏，写成负数}
-  - {name: 结余, type: number, unit: 元, step: "0.01", example: "616120.38", role: balance, aliases: [存, 还剩, 余额, 期末余额, 账面余额, 账户余额, 结余金额, 结存, 结存金额, 结余数, 本期结余, 当前余额, 余, 余额数, 本月结余, 可用余额, balance, running balance, running total], derived: true, constraints: {required: true}}
+  - {name: 结余, type: number, unit: 元, step: "0.01", example: "616120.38", role: balance, aliases: [余额, 期末余额, 账面余额, 账户余额, 结余金额, 结存, 结存金额, 结余数, 本期结余, 当前余额, 余, 余额数, 本月结余, 可用余额, 存, 还剩, balance, running balance, running total], derived: true, constraints: {required: true}}
   - {name: 备注, type: string, aliases: [附注, note, notes, remark, remarks, comment, comments], constraints: {maxLength: 300}}
   - {name: 关联, type: string, role: link, optional: true, description: 这笔钱是哪份合同、哪项工程的，如「合同 2024-03」；退款写原来的一笔，如「凭证 2026-07 记-008」}
   - {name: 决议, type: string, role: meeting, optional: true, aliases: [审议会议], description: 决定这笔钱的会议，写会议记录的文件名，如 2026-03-28--road}

@@ -64,3 +64,17 @@ def test_a_balance_is_given_only_where_it_follows(tmp_path, months, closings, fi
     shown = {month: flows_of(one) for month, one in ledgers.items() if not one.is_held_back}
     assert [(month, found.code) for month, one in ledgers.items() for found in one.findings] == findings
     assert {month: [flow.closing for flow in flows] for month, flows in shown.items()} == closings
+
+
+@pytest.mark.parametrize(
+    ("first", "codes"), [("账上原有,52000", ["row-doubt"]), ("鱼塘承包费,52000", []), ("废铁,60", [])]
+)
+def test_a_book_that_begins_late_with_its_largest_receipt_may_begin_with_its_opening(tmp_path, first, codes):
+    root = lean(county_at(tmp_path))
+    shutil.rmtree(root / FOLDER)
+    rows = f"2025-01-03,{first},\n2025-01-08,收租金,800,\n"
+    written(root, f"{FOLDER}/2025-01.csv", f"日期,摘要,收入,支出\n{rows}")
+
+    (ledger,) = verdict_on(root).checked_villages["xi"].package.of_item("finance")
+
+    assert [found.code for found in ledger.findings] == codes

@@ -65,7 +65,10 @@ class UnknownOpenings:
         has_no_balance = ledger.item.is_ledger and not self._accounts and bool(cells) and not any(cells)
         if self._is_lost or has_no_balance or (self._accounts and not new):
             if self._gap is None and (day := table.schema.name_of("date")):
-                rows = [row for row in rows if table.texts[day][row] <= ledger.period.start.isoformat()]
+                # A book that was begun after the first day has its opening on that later day.
+                incomes = table.column(table.schema.name_of("income") or "")
+                largest, first = max(filter(None, incomes), default=None), ledger.period.start.isoformat()
+                rows = [row for row in rows if table.texts[day][row] <= first or incomes[row] == largest]
             # What the site has shown as an entry does not become doubtful because another file went.
             doubts = list(possible_openings(ledger, rows))
             if doubts and not ledger.was_shown and ledger not in self._shown:
