@@ -121,7 +121,8 @@ def test_months_that_are_missing_are_named_in_one_sentence(phone: Page, address:
 
     assert phone.locator("p.held").all_inner_texts() == [
         "2026年5月 财务收支待更正，本页未计入（结余除外）",
-        "2026年1至4月、7至8月还没有公开，本页未计入（结余除外）",
+        # July and August count by the third quarter's statement.
+        "2026年1至4月还没有公开，本页未计入（结余除外）",
     ]
 
 
