@@ -397,3 +397,13 @@ def test_a_failed_backup_is_read_beside_the_outcome(line: str, has_failed: bool)
     output = [f"remote: {STATUS}published", f"remote: {line}  "]
 
     assert (read_outcome(output), lacks_backup(output)) == (Outcome.PUBLISHED, has_failed)
+
+
+def test_a_code_host_makes_no_red_flags_and_a_server_tells_of_their_crash(county, capsys, monkeypatch):
+    monkeypatch.setattr("generator._internal.audit.site.worklist.examine", lambda _books: 1 / 0)
+    county.correct()
+    county.git("push", "--quiet", "origin", "main")
+
+    assert county.deploy(is_pipeline=True, is_staged=True) == (Outcome.PUBLISHED, 0)
+    assert county.deploy()[1] == 70
+    assert NEW in county.page(MONTH) and "ZeroDivisionError" in capsys.readouterr().err

@@ -87,7 +87,7 @@ def run_build(
     ``executor`` builds the villages; without one, ``workers`` processes of this machine do. Another build of
     the same folder is waited for, ``lock_timeout`` seconds at most. ``notify`` receives notices for the
     operator. ``today`` is the real day: outside a demonstration no list is shown beyond it, whatever
-    ``as_of`` says. Unless it ``has_audit_site``, that is left to the next build.
+    ``as_of`` says. Unless it ``has_audit_site``, that and its red flags are left to the next build.
     """
 
     def run_steps() -> BuildReport:
@@ -95,7 +95,7 @@ def run_build(
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
         with open_database(paths.cache) as cache, ExitStack() as stack:
             log_step(_("读设置和各村的名称"))
-            build = _Build(root, paths, as_of, notify, cache, stack, today, audit_step)
+            build = _Build(root, paths, as_of, notify, cache, stack, today, audit_step, has_audit_site)
             if not build.finds_leaks_beside_villages():
                 log_step(_("看哪些村有变化"))
                 jobs = build.find_jobs(is_whole=is_whole)
@@ -106,7 +106,7 @@ def run_build(
                 del jobs
                 build.collect_findings()
                 log_step(_("生成县的门户和审计页"))
-                build.write_portal(has_audit_site=has_audit_site)
+                build.write_portal()
             return build.report
 
     with build_lock(paths.states, lock_timeout=lock_timeout, notify=notify):
@@ -142,6 +142,7 @@ class _Build:
         stack: ExitStack,
         today: date | None,
         audit_step: AuditWithWorklist,
+        has_audit_site: bool,
     ) -> None:
         """Load the county's configuration and list its villages, while git compares the records."""
         self._paths, self._cache, self._audit_step = paths, cache, audit_step
@@ -163,6 +164,7 @@ class _Build:
             paths.site,
             paths.states,
             self._county.townships,
+            has_audit_site=has_audit_site,
             audit_step=audit_step,
         )
         if today != day and not config.settings.is_demo:
@@ -247,7 +249,7 @@ class _Build:
             report.warnings += site.warnings
             report.reminders += site.reminders
 
-    def write_portal(self, *, has_audit_site: bool) -> None:
+    def write_portal(self) -> None:
         """Write the county's portal and the audit site."""
         paths, state = self._paths, self._roots[0].state
         context = PortalContext(
@@ -267,7 +269,7 @@ class _Build:
         lists = self._roots[-1].state
         lists_head = lists.head if lists and lists.head != context.head else ""
         front, flags = None, WriteResult({}, 0, 0)
-        if has_audit_site:
+        if self._context.has_audit_site:
             front, flags = self._audit_step.write_worklist(
                 self._config, self._county, context, self._flags, lists_head
             )

@@ -19,7 +19,7 @@ from generator._internal.system.cache_database import CacheDatabase
 
 PORTAL, AUDIT = "_portal", "_audit"
 # Cache entries survive an upgrade: increment this when the fields of BuiltSite change.
-_KIND = "site 3"
+_KIND = "site 4"
 
 
 @frozen
@@ -48,6 +48,10 @@ class BuiltSite:
     first_line: str = ""
     # The warnings that a build prints like errors, since a page lacks something because of them.
     reminders: Sequence[Finding] = ()
+    # A digest of a village's files and of all that its pages were rendered from; "" after its first build.
+    rendered_from: str = ""
+    # How many of the ``warnings`` the scan of the records gave.
+    privacy_warnings: int = 0
 
     def foresaw(self, first_line: str) -> bool:
         """Return whether the site was made without a log, and is the same with only that line in it."""
@@ -99,7 +103,15 @@ def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
     errors, reminders = (list(map(finding_as_dict, found)) for found in (site.errors, site.reminders))
     rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
-    fields = [site.source_digest, *days, site.stats, *rest, reminders]
+    fields = [
+        site.source_digest,
+        *days,
+        site.stats,
+        *rest,
+        reminders,
+        site.rendered_from,
+        site.privacy_warnings,
+    ]
     return json.dumps(fields).encode("ascii") + b"\n" + site.summary
 
 

@@ -115,7 +115,7 @@ def find_changed_villages(
             site.inputs == inputs_without_log and site.foresaw(log.first_line(folder))
         )
         is_current = not is_whole and bool(inputs) and is_same and _is_current(site, context)
-        if not is_current or not has_flags(village.slug, site):
+        if not is_current or (context.has_audit_site and not has_flags(village.slug, site)):
             changed = frozenset(f"{display_path}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
             yield VillageJob(village, inputs, links, packed, site, superiors, is_current)

@@ -23,6 +23,7 @@ class BuildContext:
 
     ``writer`` names this process among others that might write the same files, "" where there are none.
     ``today`` is the real day where it differs from ``as_of``: no list is shown beyond it.
+    Unless it ``has_audit_site``, red flags are left to a later build.
     """
 
     config: CountyConfig
@@ -33,6 +34,7 @@ class BuildContext:
     townships: tuple[Township, ...] = ()
     writer: str = ""
     today: date | None = None
+    has_audit_site: bool = True
     audit_step: AuditStep = field(kw_only=True)
 
     @property

@@ -11,6 +11,7 @@ from itertools import chain
 
 from generator._internal.builder.built_sites import BuiltSite
 from generator._internal.builder.county_appearance import read_county_appearance
+from generator._internal.builder.data_digest import data_digest
 from generator._internal.builder.digests import VillageDigest, village_digest
 from generator._internal.builder.flag_cache import pack_flags
 from generator._internal.builder.jobs import (
@@ -100,7 +101,10 @@ class VillageBuilder:
         if is_same and matches_manifest(context.output, slug, on_disk, former.root):
             flags = self._flags_alone(village, listing, timeline)
             return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, former), flags=flags)
-        leaks = self._gate.leaks_of_records(village, listing)
+        # Where only the log has grown, these very records have passed today's scan.
+        is_scanned = former.source_digest.startswith(digest.text) and former.as_of == context.as_of
+        leaks = [] if is_scanned else self._gate.leaks_of_records(village, listing)
+        doubts = former.privacy_warnings if is_scanned else len(leaks)
         if any(leak.is_error for leak in leaks):
             return self._withhold(village, leaks, on_disk)
         # Records are checked once; lazy messages can be worded again in each further language.
@@ -111,6 +115,13 @@ class VillageBuilder:
                 records, config, context.as_of, (commits, timeline), self._aspects.of, context.today, checked
             )
         village_data = replace(village_data, superiors=job.superiors)
+        # The digest would slow a fresh build down, for which ``first_line`` does the same.
+        rendered_from = digest.text + data_digest(village_data) if former.root else ""
+        is_same = is_scanned and rendered_from == former.rendered_from
+        if is_same and matches_manifest(context.output, slug, on_disk, former.root):
+            site = replace(former, source_digest=_source_digest(digest, timeline), first_line="")
+            flags = self._flags(checked, timeline) if context.has_audit_site else b""
+            return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, site), flags=flags)
         sites = village_sites(village_data, self._renderer, tuple(link.line() for link in job.villages))
         files = print_sites(self._page_renderer, sites)
         files += (
@@ -125,11 +136,13 @@ class VillageBuilder:
         manifest = _manifest(files, receipts)
         flagged = context.audit_step.corrections(village_data)
         details = summary_details(village_data, sites[0][1])._replace(flagged=flagged)
-        site = _built_site(village_data, details, digest, timeline, manifest.root, len(leaks))
+        site = _built_site(village_data, details, digest, timeline, manifest.root, doubts)
         files.append(File(manifest_path(slug), manifest.content(site.root)))
         written = write_files(context.output, chain(files, self._receipts(receipts)), on_disk, context.writer)
         pages = sum(len(edition.pages) for _language, edition in sites)
-        site, flags = self._with_manifest_stat(slug, site), self._flags(checked, timeline)
+        site = self._with_manifest_stat(slug, replace(site, rendered_from=rendered_from))
+        # After its first publication the village would be read again for the flags alone.
+        flags = self._flags(checked, timeline) if context.has_audit_site or site.first_line else b""
         return BuildResult(slug, pages, written.changed, written.removed, site=site, flags=flags)
 
     def _flags(self, checked: tuple[CheckedVillage, CorrectionHistory], timeline: Timeline) -> bytes:
@@ -137,6 +150,8 @@ class VillageBuilder:
 
     def _flags_alone(self, village: Village, listing: VillageFiles, timeline: Timeline) -> bytes:
         """Return the flags of a village whose pages stay: they change with the day and with private files."""
+        if not self._context.has_audit_site:
+            return b""
         config = self._context.config
         package, _stored = read_with_receipts(self._reader, village, config, listing)
         return self._flags(check_with_corrections(package, config, self._context.as_of, timeline), timeline)
@@ -213,6 +228,7 @@ def _built_site(
         errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
         reminders=[masked(finding) for finding in findings if finding.code in _TOLD_WARNINGS],
+        privacy_warnings=leaks,
         receipts=digest.receipts,
         root=root_hash,
         records=digest.records,

@@ -21,6 +21,7 @@ from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import try_git
 from generator._internal.messages import _
+from generator._internal.model.finding import HaltError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
@@ -84,7 +85,7 @@ class Verbs(Protocol):
     def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
         """Build the site."""
 
-    def finish_build(self) -> None:
+    def finish_build(self) -> BuildReport:
         """Build the audit site, and the villages that a new line of the log concerns; it prints nothing."""
 
     def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
@@ -256,8 +257,9 @@ class _Deployment:
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("没有生成，见上面"), title=_("生成")):
-            # A pipeline shows nothing before it ends.
-            report = self.verbs.build(is_whole=is_whole, has_audit_site=self.job.is_pipeline)
+            # A pipeline shows nothing before it ends, and a code host throws the audit site away.
+            has_audit_site = self.job.is_pipeline and not self.job.is_staged
+            report = self.verbs.build(is_whole=is_whole, has_audit_site=has_audit_site)
         self._owes_audit_site = not self.job.is_pipeline
         if report.failures:
             self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
@@ -353,8 +355,10 @@ class _Deployment:
         """Build what no reader waits for, and what the next publication would have to wait for."""
         try:
             with self.step(_("审计页没有更新，见上面")):
-                if self._owes_audit_site:
-                    self.verbs.finish_build()
+                failures = self.verbs.finish_build().failures if self._owes_audit_site else []
+                if failures and self.exit_code != CRASHED:
+                    self.exit_code = CRASHED
+                    raise HaltError("\n".join(f"{one.name}\n{one.reason}" for one in failures))
         except _StepError as error:
             self.console.warn(str(error))
             self._fail()

@@ -36,7 +36,8 @@ class ProcessPool:
         from generator._internal.builder.village_builder import VillageBuilder
         from generator._internal.system.parallel_map import parallel_map
 
-        context.audit_step.preload()
+        if context.has_audit_site:
+            context.audit_step.preload()
         yield from parallel_map(
             _attempt,
             tasks,

@@ -140,12 +140,12 @@ def build_and_report(
     return report
 
 
-def build_quietly(root: Path, executor: BuildExecutor) -> None:
+def build_quietly(root: Path, executor: BuildExecutor) -> BuildReport:
     """Build again what ``build_and_report`` has just reported on."""
     from generator._internal.audit.builder.county_audit import AUDIT_STEP
     from generator._internal.builder.build_county import run_build
 
-    run_build(
+    return run_build(
         root,
         BuildPaths.below(root),
         as_of=lambda settings: effective_date(None, settings.as_of),

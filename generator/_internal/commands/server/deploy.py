@@ -76,8 +76,8 @@ class JobVerbs:
         pool = ProcessPool(os.cpu_count() or 1)
         return build_and_report(self.job.root, pool, is_whole=is_whole, has_audit_site=has_audit_site)
 
-    def finish_build(self) -> None:
-        build_quietly(self.job.root, ProcessPool(os.cpu_count() or 1))
+    def finish_build(self) -> BuildReport:
+        return build_quietly(self.job.root, ProcessPool(os.cpu_count() or 1))
 
     def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
         from generator._internal.commands.auditor.verify import print_verification
