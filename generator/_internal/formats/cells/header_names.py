@@ -12,6 +12,7 @@ from functools import cached_property
 
 from generator._internal.config.catalogue.forbidden_columns import personal_heading
 from generator._internal.formats.cells.compounds import fields_meant, keys_of
+from generator._internal.formats.cells.damaged_text import CELL_LIMIT
 from generator._internal.formats.cells.glossary import Glossary
 from generator._internal.formats.cells.normalise_label import (
     folded,
@@ -257,7 +258,7 @@ class Vocabulary:
 
     def field_called(self, label: str) -> Field | None:
         """Return the column that a heading of one row means, or None."""
-        whole = normalise_label(label)
+        whole = normalise_label(label) if len(label) <= CELL_LIMIT else ""
         if not whole:
             return None
         if whole in self._confirmed:

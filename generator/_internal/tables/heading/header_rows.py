@@ -125,6 +125,8 @@ def best_heading(
     # A two-row heading wins only where it matches more fields than a single row.
     for depth in (1, 2):
         for row in range(min(len(grid.rows), within)):
+            if best and row != best.row and best_score >= len(grid.rows[row]):
+                continue  # every column is named already
             heading = heading_at(grid, row, depth)
             score = _score(heading, vocabulary)
             # With 承包期限 over 起 and 止, two rows may score less than one, yet the second row is no record.
