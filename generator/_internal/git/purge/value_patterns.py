@@ -110,6 +110,8 @@ class ValuePatterns:
             return
         if encoding.startswith("utf-16") and b"\0" not in content:
             return
+        if encoding not in self._patterns:
+            self._patterns[encoding] = re.compile(_pattern(self.values, encoding), re.IGNORECASE)
         position = 0
         while match := self._patterns[encoding].search(content, position):
             # Ignore a match that begins inside a character, or that two records make up.
@@ -121,9 +123,8 @@ class ValuePatterns:
 
     @cached_property
     def _patterns(self) -> dict[str, re.Pattern[bytes]]:
-        return {
-            encoding: re.compile(_pattern(self.values, encoding), re.IGNORECASE) for encoding in _ENCODINGS
-        }
+        """Return the patterns compiled so far, by encoding; few files need those of UTF-16."""
+        return {}
 
 
 _ENCODINGS = ("utf-8", "gb18030", "utf-16-le", "utf-16-be")
