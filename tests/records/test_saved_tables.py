@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 from functools import cache
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -48,10 +49,19 @@ def values_of(table) -> dict[str, list]:
     return {name: list(cells) for name, cells in table.values.items()}
 
 
-@pytest.mark.parametrize("item", TABLE_ITEMS)
+@pytest.mark.parametrize("item", ["finance", "subsidy"])
 def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
+    assert_read_alike(ROOT, item)
+
+
+@pytest.mark.parametrize("item", TABLE_ITEMS)
+def test_every_table_of_the_sample_is_read_alike_however_it_is_saved(sample: Path, item: str):
+    assert_read_alike(sample, item)
+
+
+def assert_read_alike(root: Path, item: str) -> None:
     one, random = tables()[item], Random(item)
-    clean, schema = (ROOT / one.path).read_bytes(), one.item.schema
+    clean, schema = (root / one.path).read_bytes(), one.item.schema
     reader, subject = TableReader(schema), parse_record_path(one.path, sample_config())
     for ways in mixes(random):
         content = saved(clean, schema, f"{one.village.name}{one.title}", ways, random)

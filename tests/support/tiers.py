@@ -21,8 +21,8 @@ _SYSTEM_FOLDERS = ("end_to_end", "formats/ocr", "pipelines")
 _SYSTEM_FIXTURES = frozenset({"system_tools", "sample"})
 # What needs a disk here walks a whole road; tests/scenarios/ holds the first tier's walks.
 _ROAD_FOLDERS = (
-    *("bench", "builder", "commands", "desk", "exports", "git", "importer"),
-    *("manual", "publish", "scaffold", "server", "site/mkdocs", "test_installing.py"),
+    *("audit", "bench", "builder", "commands", "desk", "exports", "git", "history", "importer"),
+    *("manual", "publish", "scaffold", "security", "server", "site/mkdocs", "test_installing.py"),
 )
 _PROGRAMS = ("git", "sh")
 
