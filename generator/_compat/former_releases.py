@@ -12,12 +12,11 @@ from generator._internal.publish.releases.check_release import (
     ReleaseProblems,
     Scan,
     check_tree,
-    compress_tree,
-    precompress_portal,
     release_problems,
     tree_tasks,
 )
-from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree
+from generator._internal.publish.releases.precompress import compress, gzipped, is_worth_compressing
+from generator._internal.publish.releases.stage_release import StagedRelease, fill_tree, names_in
 from generator._internal.system.parallel_map import parallel_map
 
 
@@ -44,5 +43,15 @@ def check_release(staged: StagedRelease, scan: Scan, rules_digest: str) -> Relea
 
 def precompress_release(staged: StagedRelease) -> int:
     """Write the missing compressed copies; return how many had to be made."""
-    tasks = [(tree, staged.before.get(tree.metadata.part)) for tree in staged.fresh]
-    return sum(parallel_map(compress_tree, tasks)) + precompress_portal(staged)
+    count = compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
+    for tree in staged.fresh:
+        part = tree.metadata.part
+        former = staged.before.get(part)
+        count += compress(tree.files, [part, *names_in(tree.files / part)], former.files if former else None)
+    return count
+
+
+def gzip_copy(path: str, content: bytes) -> bytes | None:
+    """Return the .gz that ``compress`` writes beside the file at ``path``, None where it writes none."""
+    packed = gzipped(content) if is_worth_compressing(path, len(content)) else content
+    return packed if len(packed) < len(content) else None

@@ -154,7 +154,7 @@ def test_every_page_that_shows_persons_for_a_while_is_kept_by_nobody(server: Ser
     ("accepted", "coding", "opened"),
     [("gzip", "gzip", gzip.decompress), ("gzip, br", "br", brotli.decompress)],
 )
-@pytest.mark.parametrize("pattern", [r"^assets/.*\.css$", r"^xi/index\.html$", r"^manifest\.json$"])
+@pytest.mark.parametrize("pattern", [r"^assets/.*\.css$"])
 def test_the_copies_made_beforehand_are_sent(
     server: Server, work: Path, pattern: str, accepted: str, coding: str, opened
 ):
@@ -167,6 +167,24 @@ def test_the_copies_made_beforehand_are_sent(
     assert answer.body == (work / f"www/current{path}{ending}").read_bytes()
     assert opened(answer.body) == server.get(path).body == (work / f"www/current{path}").read_bytes()
     assert "charset=utf-8" in answer.headers["content-type"].lower()
+
+
+@pytest.mark.parametrize("proxy", [{}, {"Via": "1.1 cdn"}], ids=["direct", "through a proxy"])
+@pytest.mark.parametrize("ending", ["html", "json", "xml", "ics", "js"])
+def test_texts_without_a_copy_are_packed_as_they_are_sent(
+    server: Server, work: Path, ending: str, proxy: dict[str, str]
+):
+    current = work / "www/current"
+    files = [*current.glob(f"*.{ending}"), *current.glob(f"xi/*.{ending}")]
+    file = max(files, key=lambda file: file.stat().st_size)
+
+    answer = server.get(f"/{file.relative_to(current)}", Accept_Encoding="gzip, br", **proxy)
+
+    assert not Path(f"{file}.gz").exists()
+    assert answer.headers["content-encoding"] == "gzip"
+    assert "accept-encoding" in answer.headers["vary"].lower()
+    assert gzip.decompress(answer.body) == file.read_bytes()
+    assert len(answer.body) < 1.1 * len(gzip.compress(file.read_bytes()))
 
 
 @pytest.mark.parametrize("coding", ["identity", "gzip"])

@@ -48,7 +48,7 @@ def release(tmp_path: Path) -> Path:
     }.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text(content, encoding="utf-8")
-    compress(folder, files_below(folder), None)
+    compress(folder, ["assets/cunwu.0123abcd.css"], None)
     return folder
 
 
@@ -81,8 +81,6 @@ def test_only_what_changed_is_sent_and_what_is_gone_is_taken_away(release: Path,
     put(release, store)
     (release / "qingshi/data/finance.csv").write_text("日期,金额\n2026-01-05,125.00\n", encoding="utf-8")
     (release / "qingshi/welfare_list/2026/index.html").unlink()
-    (release / "qingshi/welfare_list/2026/index.html.gz").unlink()
-    (release / "qingshi/welfare_list/2026/index.html.br").unlink(missing_ok=True)
 
     done = put(release, store)
 
@@ -145,7 +143,6 @@ def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
     before = store.contents()
     for path in ("index.html", "qingshi/index.html"):
         (release / path).write_text(PAGE + "新", encoding="utf-8")
-        (release / f"{path}.gz").unlink()
     (release / "manifest.json").write_text("{1}", encoding="utf-8")
     (release / "qingshi/new.csv").write_text("新\n", encoding="utf-8")
     front = failing(lambda command, path, number: status if command == "PUT" and is_page(path) else 0)
@@ -168,7 +165,6 @@ def test_a_service_that_no_longer_answers_is_given_up_on_with_every_page_whole(
     put(release, store)
     before = store.contents()
     (release / "qingshi/index.html").write_text(PAGE + "新", encoding="utf-8")
-    (release / "qingshi/index.html.gz").unlink()
     front = failing(lambda command, path, number: HANGS if command == "PUT" and is_page(path) else 0)
 
     with pytest.raises(SetupError, match="不回答，等了 2 次，已经停下") as caught:
@@ -217,10 +213,9 @@ def test_a_packed_copy_of_something_else_never_reaches_the_bucket(release: Path,
     write_manifest(release)
     (release / "index.html.gz").write_bytes(gzip.compress(b"<p>something else</p>"))
 
-    with pytest.raises(SetupError, match="和清单里写的不一样"):
-        put(release, store)
+    put(release, store)
 
-    assert "index.html" not in store.objects()
+    assert store.contents()["index.html"] == PAGE.encode()
 
 
 def write_manifest(release: Path) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 import brotli
 import pytest
 
+from generator._compat.former_releases import precompress_release
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.site import File
 from generator._internal.publish.releases.precompress import original_of, without_copies
@@ -43,11 +44,11 @@ def said(folder: Path) -> list[tuple[str, str]]:
     return [(finding.place.file, finding.code) for finding in verify_site(read, files_below(folder))]
 
 
-def test_texts_get_copies_that_open_to_them_and_pictures_and_crumbs_get_none(site: Path, tmp_path: Path):
+def test_assets_alone_get_copies_that_open_to_them(site: Path, tmp_path: Path):
     made = put_out(site, tmp_path / "www", 1)
 
     current = tmp_path / "www/current"
-    texts = ["assets/a.0123abcd.js", "data/a.csv", "index.html"]
+    texts = ["assets/a.0123abcd.js"]
     copies = sorted(path for path in files_below(current) if path.endswith((".gz", ".br")))
     assert copies == sorted(f"{path}{ending}" for path in texts for ending in (".br", ".gz"))
     assert made == len(copies)
@@ -69,14 +70,14 @@ def test_the_same_file_makes_the_same_copy_at_any_time(site: Path, tmp_path: Pat
 def test_only_what_changed_is_packed_anew_and_the_rest_is_stored_once(site: Path, tmp_path: Path):
     target = tmp_path / "www"
     put_out(site, target, 1)
-    kept = (target / "current/index.html.gz").stat().st_ino
-    (site / "data/a.csv").write_bytes(LONG + b"changed")
+    kept = (target / "current/assets/a.0123abcd.js.gz").stat().st_ino
+    (site / "assets/b.js").write_bytes(LONG + b"changed")
 
     made = put_out(site, target, 2)
 
     assert made == 2
-    assert (target / "current/index.html.gz").stat().st_ino == kept
-    assert gzip.decompress((target / "current/data/a.csv.gz").read_bytes()) == LONG + b"changed"
+    assert (target / "current/assets/a.0123abcd.js.gz").stat().st_ino == kept
+    assert gzip.decompress((target / "current/assets/b.js.gz").read_bytes()) == LONG + b"changed"
 
 
 def test_copies_do_not_count_as_files_that_a_release_changed(site: Path, tmp_path: Path):
@@ -88,8 +89,8 @@ def test_copies_do_not_count_as_files_that_a_release_changed(site: Path, tmp_pat
     assert (change.added, change.changed, change.removed, change.same) == (0, 0, 0, len(FILES))
 
 
-def test_a_release_with_its_copies_is_sound(site: Path, tmp_path: Path):
-    put_out(site, tmp_path / "www", 1)
+def test_an_older_release_with_copies_of_its_pages_is_sound(site: Path, tmp_path: Path):
+    put_out(site, tmp_path / "www", 1, precompress_release)
 
     assert said(tmp_path / "www/current") == []
 
@@ -101,7 +102,7 @@ def test_a_release_with_its_copies_is_sound(site: Path, tmp_path: Path):
     ids=["other", "empty", "another text", "longer", "bomb"],
 )
 def test_a_copy_that_says_something_else_is_named(site: Path, tmp_path: Path, ending: str, planted: bytes):
-    put_out(site, tmp_path / "www", 1)
+    put_out(site, tmp_path / "www", 1, precompress_release)
     pack = gzip.compress if ending == ".gz" else brotli.compress
     path = tmp_path / f"www/current/data/a.csv{ending}"
     path.write_bytes(pack(planted))
@@ -116,7 +117,7 @@ def test_a_copy_that_says_something_else_is_named(site: Path, tmp_path: Path, en
 def test_a_copy_that_is_torn_or_has_something_after_it_is_named(
     site: Path, tmp_path: Path, ending: str, spoil
 ):
-    put_out(site, tmp_path / "www", 1)
+    put_out(site, tmp_path / "www", 1, precompress_release)
     path = tmp_path / f"www/current/index.html{ending}"
     path.write_bytes(spoil(path.read_bytes()))
 
@@ -124,14 +125,14 @@ def test_a_copy_that_is_torn_or_has_something_after_it_is_named(
 
 
 def test_a_copy_of_nothing_is_a_file_too_many(site: Path, tmp_path: Path):
-    put_out(site, tmp_path / "www", 1)
+    put_out(site, tmp_path / "www", 1, precompress_release)
     (tmp_path / "www/current/secret.html.gz").write_bytes(gzip.compress(LONG))
 
     assert said(tmp_path / "www/current") == [("secret.html.gz", "site-file-extra")]
 
 
 def test_a_changed_file_is_named_once_and_not_again_by_its_copies(site: Path, tmp_path: Path):
-    put_out(site, tmp_path / "www", 1)
+    put_out(site, tmp_path / "www", 1, precompress_release)
     path = tmp_path / "www/current/index.html"
     path.write_bytes(b"?" + LONG[1:])
 
@@ -143,7 +144,7 @@ def test_a_manifest_has_a_copy_that_is_held_against_it(site: Path, tmp_path: Pat
     for path, content in every.items():
         (site / path).write_bytes(content)
     (site / "manifest.json").write_bytes(manifest_of(starmap(File, every.items())).content())
-    put_out(site, tmp_path / "www", 1)
+    put_out(site, tmp_path / "www", 1, precompress_release)
     current = tmp_path / "www/current"
     assert said(current) == []
 

@@ -357,7 +357,7 @@ def test_a_site_that_was_touched_after_the_build_is_not_published(copy: Path):
     assert (root / LOG).read_bytes() == lines
 
 
-def test_a_page_is_read_once_to_be_copied_checked_scanned_and_packed(copy: Path):
+def test_a_page_is_read_once_to_be_copied_checked_and_scanned(copy: Path):
     program = """import os, sys
 from generator.cli import main
 os.cpu_count = lambda: 1
@@ -370,7 +370,7 @@ main()"""
     assert [line for line in opened if line.endswith("/xi/index.html r")] == [
         f"{copy}/county/site/xi/index.html r"
     ]
-    assert (copy / "new/current/xi/index.html.gz").is_file()
+    assert [path.name for path in (copy / "new/current/xi").glob("index.*")] == ["index.html"]
 
 
 @pytest.mark.parametrize(("told", "held_bytes"), [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)])

@@ -24,7 +24,7 @@ from generator._internal.model.manifest import Manifest, read_manifest
 from generator._internal.model.shown_records import NAME as SHOWN
 from generator._internal.model.shown_records import ShownState, aspects_text, read_aspects, read_shown
 from generator._internal.publish.display_periods import PublicationRegisters
-from generator._internal.publish.releases.precompress import BROTLI, GZIP, compress
+from generator._internal.publish.releases.precompress import BROTLI, GZIP
 from generator._internal.publish.releases.stage_release import link_or_copy, manifest_in
 from generator._internal.publish.releases.village_trees import (
     DisplayedList,
@@ -97,7 +97,6 @@ def with_parts(release: Path, manifest: Manifest, parts: Mapping[str, str]) -> M
         # Unlink first: other releases may hold hard links to the file.
         (release / path).unlink(missing_ok=True)
     (release / MANIFEST).write_bytes(manifest.content())
-    compress(release, [MANIFEST], None)
     return manifest
 
 
@@ -184,7 +183,6 @@ def edited_tree(
         else:
             link_or_copy(tree.files / path, destination)
     (new_tree.files / manifest_path).write_bytes(manifest.content())
-    compress(new_tree.files, [manifest_path, *files], tree.files)
     new_tree = new_tree.update_metadata(
         rules_digest=metadata.rules_digest, lists=metadata.lists, register=metadata.register
     )

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 
-from generator._compat.former_releases import precompress_release, stage
+from generator._compat.former_releases import stage
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import manifest_of
 from generator._internal.model.site import File
+from generator._internal.publish.releases.check_release import precompress_portal
 from generator._internal.publish.releases.release_folders import (
     activate,
     files_below,
@@ -27,9 +29,11 @@ def staged_of(site: Path, target: Path, number: int) -> StagedRelease:
     return stage(site, manifest, target, name_of(number, manifest.root))
 
 
-def put_out(site: Path, target: Path, number: int) -> int:
+def put_out(
+    site: Path, target: Path, number: int, pack: Callable[[StagedRelease], int] = precompress_portal
+) -> int:
     """Serve ``site`` below ``target``; return how many compressed copies had to be made."""
     staged = staged_of(site, target, number)
-    made = precompress_release(staged)
+    made = pack(staged)
     activate(target, prepare_symlink(target, place_staged(staged, "")))
     return made

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator._compat.former_releases import precompress_release, stage
+from generator._compat.former_releases import stage
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, manifest_of
 from generator._internal.model.site import File
@@ -31,7 +31,7 @@ class County:
         }
 
     def release(self) -> Path:
-        """Release the county as it is now, packed, its villages linked to; return the folder."""
+        """Release the county as it is now, its villages linked to; return the folder."""
         self.number += 1
         site = self.target.parent / f"site-{self.number}"
         parts: dict[str, str] = {}
@@ -47,7 +47,6 @@ class County:
         open_target(self.target)
         name = name_of(self.number, manifest.root)
         staged = stage(site, manifest, self.target, name)
-        precompress_release(staged)
         for tree in staged.fresh:
             tree.update_metadata(rules_digest="", lists=(), register="")
         return place_staged(staged, "")

@@ -10,8 +10,7 @@ from pathlib import Path
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
-from generator._internal.publish.http_client import LARGEST
-from generator._internal.publish.releases.precompress import GZIP, gunzip, without_copies
+from generator._internal.publish.releases.precompress import gzipped, is_worth_compressing, without_copies
 from generator._internal.publish.serving_rules import (
     MEDIA_TYPES,
     NO_STORE,
@@ -32,10 +31,7 @@ _PACKED = frozenset({"html", "css", "js", "svg"})
 
 @frozen
 class BucketObject:
-    """An object to upload: its key, the SHA-256 of its uncompressed content, and its headers.
-
-    ``source`` is the file itself or, where ``is_packed``, its compressed copy.
-    """
+    """An object to upload: its key, the SHA-256 of its uncompressed content, and its headers."""
 
     key: str
     source: Path
@@ -65,10 +61,9 @@ class BucketObject:
     def content(self) -> bytes:
         """Return the bytes to upload; raises SetupError where the file does not match its digest."""
         content = self.source.read_bytes()
-        plain = gunzip(content, LARGEST) or b"" if self.is_packed else content
-        if hashlib.sha256(plain).hexdigest() != self.digest:
+        if hashlib.sha256(content).hexdigest() != self.digest:
             raise SetupError(_("文件和清单里写的不一样，没有放进存储桶：请重新生成、发布"), file=self.key)
-        return content
+        return gzipped(content) if self.is_packed else content
 
 
 @frozen
@@ -99,7 +94,7 @@ class Headers:
 
 
 def is_put_packed(path: str) -> bool:
-    """Return whether the file at ``path`` is uploaded as its compressed copy, where it has one."""
+    """Return whether the file at ``path`` is uploaded compressed, unless it is short."""
     return path.rpartition(".")[2] in _PACKED
 
 
@@ -108,15 +103,14 @@ def objects_of(
 ) -> dict[str, BucketObject]:
     """Return by key the objects for ``paths`` of the release in ``folder``.
 
-    Pages and their assets use their compressed copies, because a bucket compresses nothing itself.
+    Pages and their assets are compressed on the way, because a bucket compresses nothing itself.
     ``digests`` come from the manifests; only files without a digest are read here.
     """
     objects = {}
     for path in without_copies(paths):
-        packed = folder / f"{path}{GZIP}"
-        is_packed = is_put_packed(path) and packed.is_file()
-        source = packed if is_packed else folder / path
-        digest = digests.get(path) or hashlib.sha256((folder / path).read_bytes()).hexdigest()
+        source = folder / path
+        is_packed = is_put_packed(path) and is_worth_compressing(path, source.stat().st_size)
+        digest = digests.get(path) or hashlib.sha256(source.read_bytes()).hexdigest()
         objects[path] = BucketObject(
             path, source, digest, headers.kind(path), headers.caching(path), is_packed
         )

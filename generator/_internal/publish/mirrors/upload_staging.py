@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -14,8 +13,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, ManifestError, read_manifest, sound_manifest
 from generator._internal.publish.mirrors.bucket_client import Bucket, put_object, staged_key
-from generator._internal.publish.mirrors.bucket_objects import BucketObject, Headers, is_put_packed
-from generator._internal.publish.releases.precompress import gzip_copy
+from generator._internal.publish.mirrors.bucket_objects import BucketObject, Headers, objects_of
 
 _THREADS = 8
 
@@ -50,11 +48,8 @@ class StagingUploader:
         published_files = (sound_manifest(published) or Manifest({})).files
         new = {key: digest for key, digest in digests.items() if published_files.get(key) != digest}
         new[path] = hashlib.sha256(content).hexdigest()
-        uncompressed = (
-            BucketObject(key, site / key, digest, headers.kind(key), headers.caching(key), is_packed=False)
-            for key, digest in new.items()
-        )
-        uploads = [upload for upload in uncompressed if not upload.is_temporary]
+        objects = objects_of(site, new, new, headers)
+        uploads = [upload for upload in objects.values() if not upload.is_temporary]
         with ThreadPoolExecutor(_THREADS) as pool:
             try:
                 return sum(1 for _size in pool.map(lambda upload: _stage_object(bucket, upload), uploads))
@@ -69,8 +64,5 @@ def _bucket_at(address: str, endpoint: str) -> Bucket:
     return Bucket(address, endpoint)
 
 
-def _stage_object(bucket: Bucket, uncompressed: BucketObject) -> int:
-    content = uncompressed.content()
-    packed = gzip_copy(uncompressed.key, content) if is_put_packed(uncompressed.key) else None
-    upload = uncompressed if packed is None else replace(uncompressed, is_packed=True)
-    return put_object(bucket, upload, staged_key(upload), content if packed is None else packed)
+def _stage_object(bucket: Bucket, upload: BucketObject) -> int:
+    return put_object(bucket, upload, staged_key(upload), upload.content())

@@ -1,4 +1,4 @@
-"""Checks the new files of a staged release against their manifests, scans them, and compresses them.
+"""Checks the new files of a staged release against their manifests, and scans them.
 
 A "tree" is the folder of one village's files, and ``metadata.part`` the path of its manifest. A manifest's
 "root" is the hash over its entries. A "leak" is personal data that the scan found.
@@ -15,7 +15,7 @@ from types import MappingProxyType
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.privacy.leaks import Leak
-from generator._internal.publish.releases.precompress import compress
+from generator._internal.publish.releases.precompress import ASSETS, compress
 from generator._internal.publish.releases.release_folders import read_rules
 from generator._internal.publish.releases.stage_release import StagedRelease, names_in, part_at
 from generator._internal.publish.releases.village_trees import VillageTree
@@ -82,8 +82,9 @@ def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Ite
 
 
 def precompress_portal(staged: StagedRelease) -> int:
-    """Write the missing compressed copies of the files outside the villages; return how many."""
-    return compress(staged.folder, sorted(staged.copied | staged.linked), staged.former)
+    """Write the missing compressed copies of the assets; return how many."""
+    assets = sorted(path for path in staged.copied | staged.linked if path.startswith(ASSETS))
+    return compress(staged.folder, assets, staged.former)
 
 
 def check_tree(
@@ -104,16 +105,6 @@ def check_tree(
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
     leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (manifest_path, *new)}))
     return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files, contents)), tuple(leaks))
-
-
-def compress_tree(
-    task: tuple[VillageTree, VillageTree | None], contents: Mapping[str, bytes] = _NO_CONTENTS
-) -> int:
-    """Write the compressed copies of a tree, or link those of the one it replaces; return how many."""
-    tree, former = task
-    return compress(
-        tree.files, sorted(_paths_of(tree)), former.files if former is not None else None, contents
-    )
 
 
 def _leaks_of_tree(scan: Scan, tree: VillageTree) -> list[Leak]:

@@ -1,4 +1,4 @@
-"""Copies, checks and compresses each new village of a release in one go, while its bytes are in memory.
+"""Copies and checks each new village of a release in one go, while its bytes are in memory.
 
 A village's files go into a "tree", a folder that releases link to. "Lists" are lists of persons, which are
 public for a limited time.
@@ -20,7 +20,6 @@ from generator._internal.publish.releases.check_release import (
     Scan,
     TreeTask,
     check_tree,
-    compress_tree,
     release_problems,
     tree_tasks,
 )
@@ -45,7 +44,7 @@ class ReleaseRules:
 def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: date) -> ReleaseProblems:
     """Fill the empty trees of ``staged`` from ``site``, on all cores; return the problems of the release.
 
-    A tree that passes is compressed, and its lists and privacy rules are noted.
+    The lists and privacy rules of a tree that passes are noted.
     """
     # The rules know every office's telephone, so each process gets them once and not with every village.
     results = [
@@ -71,7 +70,6 @@ class _TreeFiller:
         contents = fill_tree(self._site, tree, former)
         if problems := check_tree(rules.scan, rules.digest, task, contents):
             return tree, problems
-        compress_tree((tree, former), contents)
         lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
         register = self._registers.digest(tree.metadata.part.rpartition("/")[0])
         return tree.update_metadata(rules_digest=rules.digest, lists=lists, register=register), problems

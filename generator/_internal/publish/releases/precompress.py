@@ -1,4 +1,4 @@
-"""Writes a .gz and a .br beside each text file of a release, so the web server need not compress it."""
+"""Writes and checks the .gz and .br beside a release's assets. Web servers compress pages as they send."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ import os
 import posixpath
 import stat
 import zlib
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache, lru_cache
 from importlib import import_module
 from io import BufferedWriter, FileIO
 from pathlib import Path
-from types import MappingProxyType, ModuleType
+from types import ModuleType
 
 GZIP, BROTLI = ".gz", ".br"
 _TEXTS = frozenset(
@@ -26,38 +26,31 @@ _GZIP_LEVEL = 7
 # The highest level takes thirty times as long and saves a tenth: worth it only for assets, which browsers
 # cache for good.
 _BROTLI_ASSET_LEVEL, _BROTLI_LEVEL = 11, 5
-_ASSETS = "assets/"
+ASSETS = "assets/"
 # A window (in bits) wider than the text takes a quarter longer and saves nothing.
 _WINDOWS = range(16, 23)
 
 
-def compress(
-    folder: Path,
-    paths: Iterable[str],
-    former: Path | None,
-    contents: Mapping[str, bytes] = MappingProxyType({}),
-) -> int:
+def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
     """Write the compressed copies of ``paths`` below ``folder``; return how many had to be made.
 
     A file that is linked to the one in the release ``former`` shares that one's copies. Without the
-    package brotli only .gz is made. Files whose ``contents`` are given are not read.
+    package brotli only .gz is made.
     """
     endings = (GZIP, BROTLI) if _brotli() else (GZIP,)
     count = 0
     for path in paths:
         source = f"{folder}/{path}"
         status = _stat_of(source)
-        if status is None or not _is_worth_compressing(path, status.st_size):
+        if status is None or not is_worth_compressing(path, status.st_size):
             continue
         older = f"{former}/{path}" if former is not None else ""
         is_same = bool(older) and _is_same_file(status, _stat_of(older))
         missing = [ending for ending in endings if not (is_same and _link(older, source, ending))]
         if not missing:
             continue
-        if (content := contents.get(path)) is None:
-            with FileIO(source) as file:
-                content = file.read()
-        pack = _compressed_asset if path.startswith(_ASSETS) else _compressed
+        content = Path(source).read_bytes()
+        pack = _compressed_asset if path.startswith(ASSETS) else _compressed
         for ending in missing:
             packed = pack(content, ending, path)
             if len(packed) < len(content):
@@ -72,12 +65,9 @@ def write_bytes(content: bytes, path: Path | str) -> None:
         file.write(content)
 
 
-def gzip_copy(path: str, content: bytes) -> bytes | None:
-    """Return the .gz that ``compress`` writes beside the file at ``path``, None where it writes none."""
-    if not _is_worth_compressing(path, len(content)):
-        return None
-    packed = _compressed(content, GZIP, path)
-    return packed if len(packed) < len(content) else None
+def gzipped(content: bytes) -> bytes:
+    """Return ``content`` compressed, to the same bytes at any time."""
+    return gzip.compress(content, _GZIP_LEVEL, mtime=0)
 
 
 def original_of(path: str, known: Collection[str]) -> str | None:
@@ -105,7 +95,8 @@ def decompresses_to(packed: bytes, path: str, digest: str, length: int) -> bool:
     return content is not None and hashlib.sha256(content).hexdigest() == digest
 
 
-def _is_worth_compressing(path: str, size: int) -> bool:
+def is_worth_compressing(path: str, size: int) -> bool:
+    """Return whether the file at ``path`` is a text, and long enough."""
     return size > _SMALLEST and posixpath.splitext(path)[1] in _TEXTS
 
 
@@ -133,8 +124,8 @@ def _link(older: str, source: str, ending: str) -> bool:
 def _compressed(content: bytes, ending: str, path: str) -> bytes:
     brotli = _brotli()
     if ending == GZIP or brotli is None:
-        return gzip.compress(content, _GZIP_LEVEL, mtime=0)
-    quality = _BROTLI_ASSET_LEVEL if path.startswith(_ASSETS) else _BROTLI_LEVEL
+        return gzipped(content)
+    quality = _BROTLI_ASSET_LEVEL if path.startswith(ASSETS) else _BROTLI_LEVEL
     window = min(max(len(content).bit_length(), _WINDOWS.start), _WINDOWS.stop - 1)
     compressed: bytes = brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality, lgwin=window)
     return compressed

@@ -80,6 +80,10 @@ pages:
       "$(printf '%s' "$CI_PROJECT_URL.git" | sed "s#://#://cunwu:$CUNWU_TOKEN@#")"
     - CUNWU_BRANCH="$CI_DEFAULT_BRANCH" sh ci/publish.sh "$CI_PROJECT_DIR/build/www"
     - rm -rf public && cp -rL build/www/current public && rm -rf public/.until
+    # GitLab 自己不压缩：旁边有 .gz，才发压缩的
+    - >-
+      find public -type f -size +1024c ! -path 'public/assets/*' |
+      grep -E '[.](html|css|js|jsonl?|csv|ics|xml|svg|yaml|txt|md)$' | tr '\n' '\0' | xargs -0 gzip -fkn
     - >-
       size=$(du -sm public | cut -f 1); [ "$size" -lt 90 ] ||
       echo "网站有 $size MB：GitLab 默认最多收 100 MB，请管理员放宽，或改用自己的服务器"
