@@ -22,7 +22,7 @@ from generator._internal.privacy.detectors.check_digits import (
 )
 from generator._internal.privacy.detectors.detect_personal_data import detect, detect_row
 from generator._internal.privacy.detectors.normalise import _TABLE, normalise
-from generator._internal.privacy.detectors.prefilter import is_suspicious
+from generator._internal.privacy.detectors.prefilter import is_suspicious, may_block
 from tests.support.hypothesis_examples import scaled
 from tests.support.privacy.generators import MAKERS, check_mark, fill
 
@@ -132,6 +132,27 @@ def test_a_text_that_passes_the_gate_holds_nothing(text: str, heading: str):
 
 
 @settings(max_examples=scaled(200))
+@given(SEEDS)
+def test_an_error_implies_that_its_text_may_block(seed: int):
+    rng = random.Random(seed)
+    number = fill(rng.choice(("{id}", "{mobile}", "{card}", "{landline}", "{plate}", "{four}")), rng)
+    start, end = sorted(rng.choices(range(len(number) + 1), k=2))
+    masked = number[:start] + rng.choice("*×xX●＊") * (end - start) + number[end:]
+    size = rng.choice((3, 4, 6, 20))
+    grouped = rng.choice(" -").join(masked[at : at + size] for at in range(0, len(masked), size))
+    text = rng.choice(("", "元", "元×", "电话", "身份证后四位", "住院，", "家住")) + grouped
+    heading = rng.choice(("", "备注", "电话", "账号", "住址", "年龄"))
+
+    if any(hit.is_error for hit in detect(text, heading)):
+        assert may_block(f"{heading}\n{text}\n")
+
+
+@pytest.mark.parametrize("text", ["95.00 元×3.5 亩", "慰问住院的村民", "村小学的围墙"])
+def test_a_product_or_a_sensitive_word_alone_cannot_block(text: str):
+    assert not may_block(text)
+
+
+@settings(max_examples=scaled(200))
 @given(
     st.lists(
         st.tuples(
@@ -151,7 +172,7 @@ def test_a_table_that_passes_the_gate_holds_nothing_in_any_row(cells: list[tuple
 def test_the_gate_knows_every_mark_that_plain_text_knows():
     with open_gate():
         found = {code: [text for text in texts_with(code) if detect(text, "备注")] for code in _TABLE}
-    missed = {code: ascii(text) for code, texts in found.items() for text in texts if not is_suspicious(text)}
+    missed = {code: ascii(text) for code, texts in found.items() for text in texts if not may_block(text)}
 
     assert sum(map(len, found.values())) > len(_TABLE)
     assert missed == {}

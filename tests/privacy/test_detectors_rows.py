@@ -7,7 +7,7 @@ import random
 import pytest
 
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect_row, office_lines
-from generator._internal.privacy.detectors.prefilter import is_suspicious
+from generator._internal.privacy.detectors.prefilter import is_suspicious, may_block
 from tests.support.privacy.generators import fill
 
 FILLINGS = 20
@@ -79,6 +79,7 @@ def test_no_row_is_missed_and_none_is_false(capsys: pytest.CaptureFixture[str]):
             assert all(hit.end <= len(cells[index][1]) for index, hit in hits)
             file = "\n".join(",".join(part) for part in zip(*cells, strict=True))
             assert is_suspicious(file), line
+            assert may_block(file) or not any(hit.is_error for _, hit in hits), line
         false.extend(row for row in quiet for _ in detect_row(cells_of(row, rng)))
     with capsys.disabled():
         print(

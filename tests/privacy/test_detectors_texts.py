@@ -7,7 +7,7 @@ import random
 import pytest
 
 from generator._internal.privacy.detectors.detect_personal_data import detect
-from generator._internal.privacy.detectors.prefilter import is_suspicious
+from generator._internal.privacy.detectors.prefilter import is_suspicious, may_block
 from tests.support.privacy.generators import fill
 
 FILLINGS = 12
@@ -683,6 +683,7 @@ def test_nothing_is_missed_and_nothing_is_false(capsys: pytest.CaptureFixture[st
                 missed.append(f"{kind} | {heading} | {template!r}")
             assert all(0 <= hit.start < hit.end <= len(text) for hit in hits)
             assert is_suspicious(f"{heading}\n{text}\n"), template
+            assert may_block(f"{heading}\n{text}\n") or not any(hit.is_error for hit in hits), template
         for heading, template in QUIET:
             for hit in detect(fill(template, rng), heading):
                 false.append(f"{hit.kind} | {heading} | {template!r}")

@@ -6,6 +6,7 @@ import json
 from itertools import product
 from pathlib import Path
 
+from generator._internal.privacy.detectors.prefilter import may_block
 from generator._internal.privacy.scan.scan_folder import scan_output, scan_path
 
 MOBILE = "13912345670"
@@ -15,7 +16,8 @@ def found(folder: Path, files: dict[str, str], offices: tuple[str, ...] = ()) ->
     folder.mkdir(exist_ok=True)
     for name, text in files.items():
         (folder / name).write_text(text, encoding="utf-8")
-    return [(leak.file, leak.line) for leak in scan_output(folder, offices=frozenset(offices))]
+    leaks = scan_output(folder, offices=frozenset(offices), prefilter=may_block)
+    return [(leak.file, leak.line) for leak in leaks]
 
 
 def table(heading: str, *cells: str) -> str:
@@ -58,7 +60,7 @@ def test_the_scan_of_a_site_finds_what_the_plain_scan_finds_however_often_texts_
     plain = list(scan_path(tmp_path))
 
     assert {leak.file.rpartition(".")[2] for leak in plain} == {"json", "html"}
-    assert [scan_output(tmp_path), scan_output(tmp_path)] == [plain, plain]
+    assert [scan_output(tmp_path), scan_output(tmp_path, prefilter=may_block)] == [plain, plain]
 
 
 def test_attributes_and_the_text_around_them_are_each_judged_at_their_own_line(tmp_path: Path):

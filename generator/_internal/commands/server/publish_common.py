@@ -148,7 +148,7 @@ def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:
 
 @frozen
 class _Scanner:
-    """Scans files for personal data; can be sent to worker processes."""
+    """Scans files for the personal data that stops a publication; can be sent to worker processes."""
 
     phones: tuple[str, ...]
     allowlist: Allowlist
@@ -157,9 +157,10 @@ class _Scanner:
 
     def __call__(self, folder: Path, only: Container[str]) -> list[Leak]:
         # A release without new files needs no scan, and the detectors are slow to import.
+        from generator._internal.privacy.detectors.prefilter import may_block
         from generator._internal.privacy.scan.scan_folder import scan_output
 
-        leaks = scan_output(folder, offices=_offices(self.phones), only=only)
+        leaks = scan_output(folder, offices=_offices(self.phones), only=only, prefilter=may_block)
         return list(self.in_pages.keep(self.allowlist.keep(leaks, self.day)))
 
 

@@ -8,12 +8,17 @@ from generator._internal.privacy.detectors.fact_words import may_state_facts
 from generator._internal.privacy.detectors.id_documents import PLATE_PROVINCES
 from generator._internal.privacy.detectors.personal_facts import has_house_number
 from generator._internal.privacy.detectors.word_search import by_rare_char
+from generator._internal.system.lazy_regex import lazy_regex
 
-# Every label and every sensitive keyword that the detectors know contains one of these words.
-_WORDS = (
+# Every label that makes a short number personal contains one of these words.
+_LABELS = (
     "身份 证件号 居住证 居留 残疾 户口簿 社保 医保卡 医保号 医疗证 社会保障 账号 帐号 卡号 一卡通 一折通 "
     "存折 银行卡 储蓄卡 借记卡 护照 通行证 回乡证 "
-    "台胞证 旅行证 电话 手机 联系 座机 宅电 致电 拨打 短信 微信 热线 出生 生日 生于 出世 诞生 生辰 住址 "
+    "台胞证 旅行证 电话 手机 联系 座机 宅电 致电 拨打 短信 微信 热线 "
+)
+# The same for labels and sensitive keywords together.
+_WORDS = _LABELS + (
+    "出生 生日 生于 出世 诞生 生辰 住址 "
     "地址 现住 居住 户籍 门牌 家住 住在 住于 家庭 "
     "年龄 岁数 年级 班级 就读 单元 号楼 栋 幢 门洞 高血压 糖尿 癌 肿瘤 白血病 尿毒症 精神病 精神障碍 "
     "精神分裂 精神疾病 抑郁 艾滋 乙肝 丙肝 肝炎 肝硬化 "
@@ -38,6 +43,9 @@ _WORD = re.compile(
         )
     )
 )
+# × may mask a digit, except between a unit and a number, as in 元×3. A dash may part stars from their digits.
+_MASKS = r"×(?!(?<=[一-鿿]×)\d)|\*(?:\W\d|(?<=\d\W\*))"
+_LABEL_OR_MASK = lazy_regex(f"{by_rare_char(_LABELS.split())}|{_MASKS}")
 # Digits and symbols of other scripts, by first UTF-8 byte; a script that no clerk uses matches as a whole.
 # Bytes are given as numbers, which Python looks for ten times as fast.
 _RARE_LEAD_BYTES = (0xCD, 0xCE, 0xCF, 0xD0, 0xD1, 0xD9, 0xDB, 0xE0, 0xE1, 0xF0)
@@ -57,7 +65,6 @@ _ODD_BYTES = (
     ),
     (0xC2, re.compile(rb"\xc2[\xad\xb2\xb3\xb9]")),
     (0xE3, re.compile(rb"\xe3\x83\xbb")),
-    (0xC3, re.compile(rb"\xc3\x97")),
 )
 _PLATE = re.compile(f"[{PLATE_PROVINCES}] ?[A-Za-z]")
 _NUMBERED = re.compile("号(?<=[0-9一二三四五六七八九十 ]号)")
@@ -97,15 +104,22 @@ _STAR, _LETTER, _LETTER_X = b"*AX"
 
 def may_match(text: str) -> bool:
     """Return whether ``text`` may hold personal data, however it is split into cells."""
-    if _WORD.search(text) or _has_latin_word(text):
+    if _WORD.search(text) or "×" in text or _may_hold_number(text):
         return True
-    raw = text.encode("utf-8", "surrogatepass")
-    if not text.isascii() and _has_odd_chars(raw):
-        return True
-    return _has_number(text, raw) or any(
+    return any(
         has_house_number(text[max(0, match.start() - 16) : match.end() + 16])
         for match in _NUMBERED.finditer(text)
     )
+
+
+def may_block(text: str) -> bool:
+    """Return whether the detectors may find an error in ``text``: every error is a number."""
+    return _LABEL_OR_MASK.search(text) is not None or _may_hold_number(text)
+
+
+def _may_hold_number(text: str) -> bool:
+    raw = text.encode("utf-8", "surrogatepass")
+    return _has_latin_word(text) or (not text.isascii() and _has_odd_chars(raw)) or _has_number(text, raw)
 
 
 def _has_latin_word(text: str) -> bool:

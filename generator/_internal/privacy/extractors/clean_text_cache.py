@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from functools import lru_cache
 from itertools import pairwise
 
 from generator._internal.formats.text_piece import IsClean, never_clean
@@ -19,8 +18,6 @@ _MULTILINE_ROW, _MIN_LINES = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n"), 20
 # A line break inside a number: its lines must stay in one fragment.
 _BROKEN_NUMBER = re.compile(r"\n(?<=[\d\s-]\n)[ \t-]*+\d")
 _IN_TABLE = re.compile("</?t[dr]", re.IGNORECASE)
-# A well-formed tag on one line: its name, and its attributes.
-_TAG = lazy_regex(r"""(<[a-z]++)((?: [a-z-]++(?:="[^"'<>\n]*+")?)++)(?=>)""")
 # Each page carries its own digest, which is no personal number. A manifest's digests have no label; four
 # letters distinguish them from a run of digits.
 _DIGEST = lazy_regex(r"sha256[\"': -]{0,4}[0-9a-f]{64}(?![0-9a-f])")
@@ -38,8 +35,6 @@ class CleanTextCache:
 
     def __init__(self, prefilter: Callable[[str], bool], is_clean: IsClean = never_clean) -> None:
         self._prefilter = prefilter
-        # The rows of a table repeat their attributes.
-        self._prefilter_cached = lru_cache(maxsize=4_096)(prefilter)
         self._is_known_clean = is_clean
         self._clean: set[int] = set()
         self._pending: list[int] = []
@@ -73,11 +68,7 @@ class CleanTextCache:
         self._pending += [hashes[number] for number in uncached]
         headings, below = self._tables(fragments) if "<t" in text else (set(), set())
         rest = [number for number in uncached if number not in headings and number not in below]
-        rows = {number: fragments[number] for number in rest if _is_plain_row(fragments[number])}
-        others = {number: fragments[number] for number in rest if number not in rows}
-        for number, markup in (narrowed := self._narrowed(rows)).items():
-            fragments[number] = markup
-        to_scan = below.union(narrowed, self._suspicious(others))
+        to_scan = below.union(self._suspicious({number: fragments[number] for number in rest}))
         has_cells = any(_IN_TABLE.search(fragments[number]) for number in to_scan)
         if (
             has_cells
@@ -90,24 +81,6 @@ class CleanTextCache:
             kept += ["\n" * "".join(fragments[start:number]).count("\n"), fragments[number]]
             start = number + 1
         return "".join(kept)
-
-    def _narrowed(self, rows: Mapping[int, str]) -> dict[int, str]:
-        """Return what is left to scan of table rows, by number.
-
-        A row whose text is ruled out leaves its suspicious attributes, which are scanned singly.
-        """
-        if not self._prefilter("".join(rows.values())):
-            return {}
-        texts, left = {}, {}
-        for number, row in rows.items():
-            parts = _TAG.split(row)
-            tags = [f"<p{attributes}>" for attributes in filter(self._prefilter_cached, parts[2::3])]
-            if tags := [tag for tag in tags if hash(tag) not in self._clean]:
-                self._pending += map(hash, tags)
-                left[number] = "".join([*tags, "\n"])
-            del parts[2::3]
-            texts[number] = "".join(parts)
-        return left | {number: rows[number] for number in self._suspicious(texts)}
 
     def _tables(self, fragments: Sequence[str]) -> tuple[set[int], set[int]]:
         """Return the fragments that open or head a table, and the rows below a heading like 年龄.
@@ -147,9 +120,3 @@ class CleanTextCache:
         if is_clean and len(self._clean) < _MAX_HASHES:
             self._clean.update(self._pending)
         self._pending = []
-
-
-def _is_plain_row(fragment: str) -> bool:
-    """Return whether this is a whole row on one line, without a mask; other text may go on in the next."""
-    is_row = fragment.startswith("<tr") and fragment.endswith("</tr>\n")
-    return is_row and fragment.count("\n") == 1 and "*" not in fragment

@@ -195,9 +195,9 @@ def _suffix(name: str) -> str:
     return name.rpartition(".")[2].lower() if "." in name else ""
 
 
-def may_hold_personal_data(text: str) -> bool:
+def may_hold_personal_data(text: str, prefilter: Callable[[str], bool] = may_match) -> bool:
     """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
-    return may_match(text) or hides_numbers(text) or hides_letters(text)
+    return prefilter(text) or hides_numbers(text) or hides_letters(text)
 
 
 def _is_worth_reading(text: str) -> bool:

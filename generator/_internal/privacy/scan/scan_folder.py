@@ -30,6 +30,7 @@ from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
 from generator._internal.model.size_limits import size_limit
 from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
 from generator._internal.privacy.leaks import UNREADABLE, Leak
@@ -167,12 +168,14 @@ def scan_output(
     offices: frozenset[str] = frozenset(),
     only: Container[str] | None = None,
     tally: Tally | None = None,
+    prefilter: Callable[[str], bool] = may_match,
 ) -> list[Leak]:
     """Return the leaks in a built site: pages, downloads, search index, feeds and images.
 
     ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
     means all; where it maps a name to bytes, these are scanned and the file is not read. An unreadable file
     is an error. Mask styles of names are compared in the records, since pages mask all names alike.
+    Text that ``prefilter`` rules out is not read.
     """
     context = CountyContext(offices, ("",))
     entries = [entry for entry in _entries(folder, ()) if only is None or entry.display_path in only]
@@ -183,7 +186,11 @@ def scan_output(
         ]
     downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
     others, tally = [entry for entry in entries if entry.display_path not in _DOWNLOADS], tally or Tally()
-    leaks = list(_scan(others, context, tally, Limits(), is_site=True))
+    leaks = list(
+        _scan(
+            others, context, tally, Limits(), site_filter=partial(may_hold_personal_data, prefilter=prefilter)
+        )
+    )
     return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
 
@@ -199,12 +206,12 @@ def _scan(
     tally: Tally,
     limits: Limits,
     *,
-    is_site: bool = False,
+    site_filter: Callable[[str], bool] | None = None,
     picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
-    scanner = LeakScanner(context.offices, _clean_output(context.offices) if is_site else None)
-    clean_cache = CleanTextCache(may_hold_personal_data, scanner.is_clean) if is_site else None
+    scanner = LeakScanner(context.offices, _clean_output(context.offices) if site_filter else None)
+    clean_cache = CleanTextCache(site_filter, scanner.is_clean) if site_filter else None
     for entry in entries:
         leaks = [*scanner.scan_name(entry.display_path)]
         if entry.problem == TOO_LARGE:
@@ -213,7 +220,7 @@ def _scan(
             leaks += (
                 replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
             )
-        elif not is_site and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
+        elif not site_filter and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
             name = entry.display_path
             lifted = read_file(_name(entry.path), content, limits)
             leaks += scanner.scan_schema(name, content, lifted, is_content=context.holds(name))
