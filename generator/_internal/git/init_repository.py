@@ -13,13 +13,24 @@ from generator._internal.messages import _
 _BRANCH = "main"
 
 
-def init_repository(root: Path, names: Sequence[str] = (), message: str = "") -> str:
+def hash_option(peer: Path) -> str:
+    """Return the option of git init for a repository that exchanges objects with the one at ``peer``.
+
+    Without a peer it is SHA-1, whatever git's default: every code host and every older county has that.
+    """
+    kind = git_output(peer, "rev-parse", "--show-object-format") if peer.is_dir() else None
+    return f"--object-format={kind or 'sha1'}"
+
+
+def init_repository(
+    root: Path, names: Sequence[str] = (), message: str = "", peer: Path | None = None
+) -> str:
     """Make a repository at ``root``; with ``names``, commit those files and return the commit's id.
 
     The author is git's configured user, or else a role. Raises SetupError if git or a hook refuses.
     """
     if not (root / ".git").exists():
-        run_git(root, "init", "--quiet", f"--initial-branch={_BRANCH}")
+        run_git(root, "init", "--quiet", f"--initial-branch={_BRANCH}", hash_option(peer or root))
     if not names:
         return ""
     pathspecs = "".join(f"{name}\0" for name in names).encode()

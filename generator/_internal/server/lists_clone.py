@@ -15,6 +15,7 @@ from generator._internal.model.publication_log import PURGES
 
 # What was pushed is plain files: it makes no link and runs no hook.
 _PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
+_SHA1_DIGITS = 40
 
 
 def named_lists_folder(root: Path) -> Path | None:
@@ -75,7 +76,8 @@ def _follow(top: Path, source: str, branch: str) -> None:
     if not heads:
         return
     if not (top / ".git").is_dir():
-        git("init", "--quiet", f"--initial-branch={branch}")
+        kind = "sha1" if len(heads[0]) == _SHA1_DIGITS else "sha256"
+        git("init", "--quiet", f"--initial-branch={branch}", f"--object-format={kind}")
     new = f"refs/remotes/origin/{branch}"
     if git_output(top, "rev-parse", "HEAD", new) == f"{heads[0]}\n{heads[0]}":
         return

@@ -6,6 +6,7 @@ import shutil
 from collections.abc import Mapping
 from pathlib import Path
 
+from generator._internal.git.init_repository import hash_option
 from generator._internal.git.run_git import git_output, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -21,12 +22,12 @@ def require_repository(folder: Path) -> None:
         raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
 
 
-def make_repository(folder: Path, settings: Mapping[str, str]) -> None:
+def make_repository(folder: Path, settings: Mapping[str, str], peer: Path | None = None) -> None:
     """Make a bare repository where there is none, and give it ``settings``; raises SetupError."""
     require_repository(folder)
     if not (folder / "HEAD").exists():
         folder.mkdir(parents=True, exist_ok=True)
-        run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main")
+        run_git(folder, "init", "--quiet", "--bare", "--initial-branch=main", hash_option(peer or folder))
     if git_output(folder, "rev-parse", "--is-bare-repository") != "true":
         raise SetupError(_("{folder} 不是接收推送的仓库（bare）").format(folder=folder))
     for key, value in {**_RECEIVE_SETTINGS, **settings}.items():

@@ -278,7 +278,7 @@ class CarryAlong:
 
     def _add_remote(self, repo_root: Path) -> None:
         repo_root.mkdir(mode=0o700, parents=True, exist_ok=True)
-        init_repository(repo_root)
+        init_repository(repo_root, peer=self._root)
         branch = git_text(repo_root, "symbolic-ref", "--short", "HEAD")
         upstream = {f"branch.{branch}.remote": _ORIGIN, f"branch.{branch}.merge": f"{_HEADS}main"}
         for key, value in (self._remote_settings(_ORIGIN) | upstream).items():

@@ -8,6 +8,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from generator._internal.git.init_repository import hash_option
 from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.model.frozen import frozen
 
@@ -185,9 +186,8 @@ def holds_bundle(repo_root: Path, path: Path, bundle: Bundle, *, quarantine: Pat
     """
     if bundle.needs:
         return try_git(repo_root, "bundle", "verify", "--quiet", str(path)).returncode == 0
-    form = git_output(repo_root, "rev-parse", "--show-object-format")
     with tempfile.TemporaryDirectory(dir=quarantine) as folder:
-        if try_git(Path(folder), "init", "--quiet", "--bare", f"--object-format={form}").returncode:
+        if try_git(Path(folder), "init", "--quiet", "--bare", hash_option(repo_root)).returncode:
             return False
         if not fetch(Path(folder), str(path), ("+refs/*:refs/carried/*",), is_trusted=False):
             return False

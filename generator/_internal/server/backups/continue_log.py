@@ -13,6 +13,7 @@ from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.git.cat_file import BlobReader
+from generator._internal.git.init_repository import hash_option
 from generator._internal.git.queries import list_changes
 from generator._internal.git.run_git import git_text, run_git
 from generator._internal.history.county_erasures import REDONE, stale_lists_problem
@@ -40,7 +41,7 @@ def open_work(state: ServerState) -> Path | None:
     """Create the server's working clone with only county.yaml; return the private content folder."""
     if not (state.work / ".git").is_dir():
         state.work.mkdir(parents=True, exist_ok=True)
-        run_git(state.work, "init", "--quiet")
+        run_git(state.work, "init", "--quiet", hash_option(state.repository))
     # By its settings and not by git clone, so that a killed run is simply repeated.
     run_git(state.work, "config", "remote.origin.url", str(state.repository))
     run_git(state.work, "config", "remote.origin.fetch", "+refs/heads/*:refs/remotes/origin/*")
