@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
-import json
 import re
 from datetime import date
 from pathlib import Path
@@ -39,12 +37,6 @@ def article_of(page: str) -> str:
     return found[0].replace('<span class="whole">', "").replace("</span>", "")
 
 
-def without_state(article: str) -> list[str]:
-    """Return the lines of a page, less how its duty stands, blank ones, and that it was changed."""
-    lines = [re.sub(r' *<span class="chip.*?(?=</p>)', "", line) for line in article.splitlines()]
-    return [line for line in lines if line and "换成了不在公示期时的样子" not in line]
-
-
 def test_a_list_that_is_still_displayed_comes_back_with_it(published: Path):
     put_back(published)
 
@@ -73,56 +65,38 @@ def test_a_page_of_a_list_comes_back_as_it_would_be_built_that_day(published: Pa
     built = cunwu("build", "--root", published / "county", "--workers", "1")
 
     assert built.returncode == 0, built.stderr
-    # In the place of how it stands, which the register of then does not know, it says that it was changed.
-    assert "2026年3月21日换成了不在公示期时的样子" in back
     page = article_of((published / "county/site" / LIST).read_text(encoding="utf-8"))
     assert "金额合计 550.00 元" in page
-    assert without_state(back) == without_state(page)
+    assert back == page
     assert served(published, SEAL) == (published / "county/site" / SEAL).read_text(encoding="utf-8")
 
 
-def test_names_that_the_county_keeps_masked_come_back_masked(published: Path):
-    today_is(published, "2026-03-21")
+@pytest.mark.parametrize("today", ["mask", "totals"])
+def test_masked_names_come_back_only_while_the_county_keeps_them(published: Path, today: str):
     changed(published / "county", "schemas/subsidy.yaml", ("  laws:\n", "  names: {after: mask}\n  laws:\n"))
+    Repo(published / "county").commit("打码")
+    put_out(published)
+    put_back(published, "--to", "1")
+    today_is(published, "2026-03-21")
+    changed(published / "county", "schemas/subsidy.yaml", ("after: mask", f"after: {today}"))
 
-    put_back(published)
+    put_back(published, "--to", "3")
 
+    page = served(published, LIST)
     assert shown_in(published / "www/current") == []
-    assert "田**" in served(published, LIST)
-    assert "公示至" not in article_of(served(published, LIST))
-    assert "田" not in served(published, DATA)
-    entries = json.loads(served(published, "xi/data/datapackage.json"))["resources"]
-    entry = next(entry for entry in entries if entry["name"] == "subsidy-2025q4-elderly")
-    content = (published / "www/current" / DATA).read_bytes()
-    assert (entry["bytes"], entry["hash"]) == (len(content), f"sha256:{hashlib.sha256(content).hexdigest()}")
+    assert ("田**" in page) == (today == "mask")
+    assert "公示至" not in page and "有异议，最晚" not in page
     assert "全部相符" in verified(published)
 
 
-def test_a_release_of_before_whose_package_names_files_of_schemas_keeps_naming_them(published: Path):
+def test_a_damaged_closed_page_gives_way_to_a_notice(published: Path):
     today_is(published, "2026-03-21")
-    path = kept_releases(published / "www")[1] / "xi/data/datapackage.json"
-    package = json.loads(path.read_bytes())
-    for entry in package["resources"]:
-        entry["schema"] = "schema-of-then.json"
-    path.unlink()
-    path.write_text(json.dumps(package, ensure_ascii=False), encoding="utf-8")
+    (kept_releases(published / "www")[1] / f"{LIST}.after").write_text("坏了", "utf-8")
 
     put_back(published)
 
-    entries = json.loads(served(published, "xi/data/datapackage.json"))["resources"]
-    assert {entry["schema"] for entry in entries} == {"schema-of-then.json"}
-
-
-def test_new_content_in_a_release_that_is_put_back_is_looked_through_again(published: Path):
-    today_is(published, "2026-03-21")
-    phone = "1380013" + "8001"
-    changed(published / "county", "schemas/subsidy.yaml", ("elderly: 高龄津贴", f"elderly: 高龄津贴{phone}"))
-
-    done = cunwu("rollback", published / "www", "--root", published / "county")
-
-    assert done.returncode == 1
-    assert phone not in done.stderr
-    assert LIST in done.stderr
+    assert "公示期已满（到2026年3月20日为止）" in served(published, LIST)
+    assert "全部相符" in verified(published)
 
 
 def test_a_display_that_was_shortened_since_counts_as_it_stands_today(published: Path):

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from datetime import date
 
-from generator._internal.publish.expired_pages import ExpiredList, closed_page
-from generator._internal.site.public_table import masked
 from generator._internal.site.village.payment_lists import home_fact
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
@@ -70,12 +68,3 @@ def test_the_kinds_of_aid_add_up_to_the_total(sites):
     text = text_at(sites["qingshi"], "welfare_list/2026-10-08/")
 
     assert "低保13,740元特困供养6,006元临时救助1,600元共8笔，合计21,346元" in text
-
-
-def test_a_published_page_that_is_masked_in_place_invites_no_objection(county: SmallCounty):
-    (resource,) = post(county).book().items["subsidy"]
-    closed = ExpiredList(None, date(2026, 10, 29), OVER, resource, masked(resource.table))
-
-    page = closed_page(f"<article>{page_at(county.site(), URL).content}</article>", closed, None).decode()
-
-    assert ("谭**" in page, NAMES[0] in page, "有异议，最晚" in page) == (True, False, False)

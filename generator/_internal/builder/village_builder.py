@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from itertools import chain
 
 from generator._internal.builder.built_sites import BuiltSite
+from generator._internal.builder.closed_lists import closed_files
 from generator._internal.builder.county_appearance import read_county_appearance
 from generator._internal.builder.data_digest import data_digest
 from generator._internal.builder.digests import VillageDigest, village_digest
@@ -124,6 +125,7 @@ class VillageBuilder:
             return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, site), flags=flags)
         sites = village_sites(village_data, self._renderer, tuple(link.line() for link in job.villages))
         files = print_sites(self._page_renderer, sites)
+        files += closed_files(village_data, sites, self._renderer, self._page_renderer)
         files += (
             [File(f"{village_data.url}{SHOWN}", village_data.shown.content())] if village_data.shown else []
         )

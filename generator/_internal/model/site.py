@@ -6,6 +6,8 @@ from generator._internal.model.frozen import frozen
 
 # The file of computed answers in a site's folder "search".
 ANSWERS = "answers.json"
+# Ends the name of a file that takes the place of the one without it when a list's display is over.
+AFTER = ".after"
 # How the download of a list of persons begins: it holds totals and no rows.
 TOTALS_HEADER = "\ufeff内容,范围,数值\n".encode()
 

@@ -23,12 +23,10 @@ from generator._internal.model.village import Village
 from generator._internal.publish.private_pages import is_list_file
 from generator._internal.publish.releases.village_trees import DisplayedList, VillageTree
 from generator._internal.publish.serving_rules import LIST_ROBOTS
-from generator._internal.records.find_files import County, list_files, walk_county
+from generator._internal.records.find_files import County, walk_county
 
 # Most rollbacks read no table, so the table readers are imported where they are used.
 if TYPE_CHECKING:
-    from generator._internal.model.list_commitment import ListCommitment
-    from generator._internal.model.resource import Resource
     from generator._internal.records.package_reader import PackageReader
 
 _PAGE, _REGISTER = "index.html", "publications.csv"
@@ -36,16 +34,16 @@ _UNTIL = b' data-until="'
 
 
 class PublicationRegisters:
-    """Reads the villages' registers of publications and their list commitments, by slug.
+    """Reads the villages' registers of publications, by slug.
 
-    ``logged`` are the record digests in the log. ``county`` saves reading the villages again.
+    ``county`` saves reading the villages again. Only callers of earlier releases give ``logged``.
     """
 
     def __init__(
         self, config: CountyConfig, logged: frozenset[str] = frozenset(), county: County | None = None
     ) -> None:
         self.config = config
-        self._logged = logged
+        self.logged = logged
         self._villages = {village.slug: village for village in (county or walk_county(config)).villages}
         self._digests: dict[str, str] = {}
 
@@ -93,33 +91,6 @@ class PublicationRegisters:
         if schema is None or schema.names_after != "mask":
             return True
         return is_displayed and schema.names_during != schema.names_after
-
-    def private_list(self, slug: str, item: str, file_stem: str) -> Resource | None:
-        """Return a list as the private folder holds it today, None where it is missing or unreadable."""
-        village = self._villages.get(slug)
-        for resource in self._reader.read_lists(village) if village else ():
-            if (resource.item.name, resource.stem) == (item, file_stem):
-                return None if resource.is_forgotten or resource.is_held_back else resource
-        return None
-
-    def commitment(self, slug: str, item: str, file_stem: str) -> ListCommitment | None:
-        """Return a list's current commitment, None where it is missing or not in the log."""
-        from generator._internal.model.list_commitment import ListCommitment
-        from generator._internal.records.commitment_file import commitment_bytes, read_commitment
-        from generator._internal.records.source_file import read_bytes
-
-        village = self._villages.get(slug)
-        for file in list_files(village, self.config).commitments if village else ():
-            if (file.item, file.stem, file.is_private) != (item, file_stem, False):
-                continue
-            content = read_bytes(file.path, file.display_path)
-            commitment = (
-                read_commitment(content, file.display_path) if isinstance(content, bytes) else content
-            )
-            if isinstance(commitment, ListCommitment):
-                digest = hashlib.sha256(commitment_bytes(commitment)).hexdigest()
-                return commitment if digest in self._logged else None
-        return None
 
 
 def lists_on_display(

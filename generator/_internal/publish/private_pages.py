@@ -73,8 +73,12 @@ def differs_by_lists(path: str, lists: Collection[str], published: Read, anew: R
         old_digest, new_digest = (hashlib.sha256(read(package)).hexdigest() for read in (published, anew))
     except OSError:
         return False  # the portal and the county's pages have no package of their own
-    home = published(path).replace(old_digest.encode(), new_digest.encode())
-    return home.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode()) == anew(path)
+    return with_digest(published(path), old_digest, new_digest) == anew(path)
+
+
+def with_digest(home: bytes, old: str, new: str) -> bytes:
+    """Return a home page with another digest of its Data Package."""
+    return home.replace(old.encode(), new.encode()).replace(f'"{old[:8]}"'.encode(), f'"{new[:8]}"'.encode())
 
 
 def _lacks_only_lists(published: bytes, anew: bytes, lists: Collection[str]) -> bool:

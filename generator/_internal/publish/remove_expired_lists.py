@@ -1,29 +1,32 @@
 """Removes expired lists of persons from a release that was built while they were on display.
 
 A "tree" is the folder of one village's published files; it is never edited, but copied. To "close" a list is
-to replace its page by one without names. The "register" (publications.csv) gives the days of display.
-``Manifest.parts`` maps the path of each village's manifest to its root hash.
+to replace its page by the one that the build made for that. The "register" (publications.csv) gives the days
+of display. ``Manifest.parts`` maps the path of each village's manifest to its root hash.
 """
 
 from __future__ import annotations
 
 import hashlib
+import html
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.messages import _, use_language
 from generator._internal.messages.languages import Language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, read_manifest
 from generator._internal.model.shown_records import NAME as SHOWN
 from generator._internal.model.shown_records import ShownState, aspects_text, read_aspects, read_shown
+from generator._internal.model.site import AFTER, file_name
 from generator._internal.publish.display_periods import PublicationRegisters
+from generator._internal.publish.private_pages import with_digest
 from generator._internal.publish.releases.precompress import BROTLI, GZIP
 from generator._internal.publish.releases.stage_release import link_or_copy, manifest_in
 from generator._internal.publish.releases.village_trees import (
@@ -38,13 +41,13 @@ from generator._internal.publish.releases.village_trees import (
     read_tree,
     trees_of,
 )
+from generator._internal.publish.serving_rules import LIST_ROBOTS
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
-# Mostly no list has expired, so the code that renders pages is imported where it is used.
-if TYPE_CHECKING:
-    from generator._internal.publish.expired_pages import ExpiredList
-
 _PACKAGE, _HOME = "data/datapackage.json", "index.html"
+_NOTICE = """<!doctype html><html><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<title>{why}</title><body dir="auto"><h2>{why}</h2><p>{when}</p><p><a href="../../">{home}</a></p></html>
+"""
 
 
 @frozen
@@ -65,26 +68,18 @@ def remove_expired_lists(
 ) -> RemovedLists:
     """Remove from ``release`` the lists that have expired on ``day``.
 
-    Their pages and downloads are rewritten, and the manifests record which pages changed on which day.
+    Their pages and downloads are replaced, and the manifests record which pages changed on which day.
     Everything else stays. ``read`` reads a village tree.
     """
     manifest, trees_below = manifest_in(release), cache(list_trees)
     count, villages, parts = 0, [], dict(manifest.parts)
     for manifest_path, tree in trees_of(release, read).items():
         if expired := expired_lists(tree, day, registers):
-            from generator._internal.publish.expired_pages import close_list
-
-            slug = manifest_path.rpartition("/")[0]
-            spans = registers.spans(_present_slug(tree, registers), day)
-            closed = {
-                displayed: close_list(displayed, tree.files, slug, _span(displayed, spans), day, registers)
-                for displayed in expired
-            }
-            new_tree, root_hash = _tree_without(target, trees_below(target), tree, closed, registers.config)
+            new_tree, root_hash = _tree_without(target, trees_below(target), tree, expired, day, registers)
             link_tree(release, new_tree)
             parts[manifest_path] = root_hash
             count += len(expired)
-            villages.append(slug)
+            villages.append(manifest_path.rpartition("/")[0])
     if not count:
         return RemovedLists(0, (), manifest)
     return RemovedLists(count, tuple(villages), with_parts(release, manifest, parts))
@@ -109,8 +104,7 @@ def expired_lists(tree: VillageTree, day: date, registers: PublicationRegisters)
         slug = _present_slug(tree, registers)
     if registers.digest(slug) == tree.metadata.register or registers.village(slug) is None:
         return [displayed for displayed in tree.metadata.lists if displayed.is_over(day, None)]
-    spans = registers.spans(slug, day)
-    ends = {displayed: _span(displayed, spans)[1] for displayed in tree.metadata.lists}
+    ends = _last_days(tree, day, registers)
     return [displayed for displayed, end in ends.items() if end is None or displayed.is_over(day, end)]
 
 
@@ -122,35 +116,76 @@ def _present_slug(tree: VillageTree, registers: PublicationRegisters) -> str:
     return (page_states is not None and registers.slug_at(page_states.folder)) or slug
 
 
-def _span(
-    displayed: DisplayedList, spans: Mapping[tuple[str, str], tuple[date, date]]
-) -> tuple[date | None, date | None]:
-    """Return the first and the last day of a list's display in today's register; None where it has none."""
-    return spans.get((displayed.item, displayed.stem), (None, None))
+def _last_days(
+    tree: VillageTree, day: date, registers: PublicationRegisters
+) -> dict[DisplayedList, date | None]:
+    """Return the last day of each list of ``tree`` in today's register; None where it has none."""
+    ends = {key: last for key, (_first, last) in registers.spans(_present_slug(tree, registers), day).items()}
+    return {displayed: ends.get((displayed.item, displayed.stem)) for displayed in tree.metadata.lists}
 
 
 def _tree_without(
     target: Path,
     trees: VillageTrees,
     tree: VillageTree,
-    expired: Mapping[DisplayedList, ExpiredList],
-    config: CountyConfig,
+    expired: Sequence[DisplayedList],
+    day: date,
+    registers: PublicationRegisters,
 ) -> tuple[VillageTree, str]:
     """Return a copy of ``tree`` with the lists ``expired`` closed, and the root of its manifest."""
-    manifest_path = tree.metadata.part
-    before = read_manifest((tree.files / manifest_path).read_bytes())
-    changed = dict(_rewritten_files(tree.files, manifest_path, before.files, expired, config))
-    gone = {path for displayed in expired for path in displayed.paths} - changed.keys()
-    slug = manifest_path.rpartition("/")[0]
-    days = {
-        f"{slug}/{displayed.item}/{displayed.stem}/": closed.day.isoformat()
-        for displayed, closed in expired.items()
-    }
+    slug, config = tree.metadata.part.rpartition("/")[0], registers.config
+    before = read_manifest((tree.files / tree.metadata.part).read_bytes())
+    left, ends = dict(before.files), _last_days(tree, day, registers)
+    changed: dict[str, bytes] = {}
+    ended = []
+    for displayed in expired:
+        end = date.fromisoformat(displayed.end)
+        # The page that was built for it would name a last day that did not hold.
+        if is_early := day <= end or (ends[displayed] or end) < end:
+            ended.append(displayed)
+        may_mask = not registers.hides_more(displayed.item, displayed.stem, is_displayed=False)
+        commitment = f"{slug}/data/{file_name(displayed.item, displayed.stem)}{COMMITMENT_SUFFIX}"
+        fits = not is_early
+        for path in (*displayed.paths, commitment):
+            left.pop(path, None)
+            content = _as_built(tree.files / f"{path}{AFTER}", left.pop(f"{path}{AFTER}", None))
+            fits = fits and bool(content) and (may_mask or LIST_ROBOTS.encode() not in content)
+            if fits:
+                changed[path] = content
+            elif path.endswith(".html"):
+                changed[path] = plain_notice(end, day, language_of(path, config), is_early=is_early)
+    if ended and f"{slug}/{SHOWN}" in left:
+        changed[f"{slug}/{SHOWN}"] = _with_ended((tree.files / slug / SHOWN).read_bytes(), ended)
+    # Earlier releases offered the rows for download.
+    if rows := {path for displayed in expired for path in displayed.paths} - changed.keys():
+        changed.update(_package_without(tree, rows, left))
+    days = {f"{slug}/{displayed.item}/{displayed.stem}/": day.isoformat() for displayed in expired}
     remaining = tuple(displayed for displayed in tree.metadata.lists if displayed not in expired)
-    # The rewritten pages have not been scanned for personal data yet.
+    # A notice has not been scanned for personal data yet.
     metadata = replace(tree.metadata, rules_digest="", lists=remaining)
-    left = {path: digest for path, digest in before.files.items() if path not in gone}
     return edited_tree(target, trees, tree, changed, metadata, Manifest(left, facts={**before.facts, **days}))
+
+
+def _as_built(file: Path, digest: str | None) -> bytes:
+    """Return the bytes of a file if it has ``digest``: the new manifest must not vouch for a damaged one."""
+    content = file.read_bytes() if file.is_file() else b""
+    return content if hashlib.sha256(content).hexdigest() == digest else b""
+
+
+def plain_notice(end: date, day: date, language: Language | None, *, is_early: bool) -> bytes:
+    """Return the page that stands from ``day`` on for a list which has no fitting closed page."""
+    from generator._internal.site.parts.number_text import day as in_words
+
+    with use_language(language):
+        why = (
+            _("这一页原定公示到{end}；按现在读到的登记簿，它已经不在公示期，名单不再显示。")
+            if is_early
+            else _("公示期已满（到{end}为止），名单不再显示。")
+        ).format(end=in_words(end))
+        when = _("这一页是以前生成的，{day}换成了不在公示期时的样子。").format(day=in_words(day))
+        return _NOTICE.format(
+            why=html.escape(why), when=html.escape(when), home=html.escape(_("首页"))
+        ).encode()
 
 
 def edited_tree(
@@ -189,40 +224,6 @@ def edited_tree(
     return place_tree(new_tree), manifest.root
 
 
-def _rewritten_files(
-    files: Path,
-    manifest_path: str,
-    before: Mapping[str, str],
-    expired: Mapping[DisplayedList, ExpiredList],
-    config: CountyConfig,
-) -> Iterator[tuple[str, bytes]]:
-    """Yield path and new content of each file that changes when the lists ``expired`` are closed."""
-    from generator._internal.publish.expired_pages import closed_page
-
-    for displayed, closed in expired.items():
-        for path in displayed.paths:
-            if path.endswith(".html"):
-                language = language_of(path, config)
-                yield path, closed_page((files / path).read_text("utf-8"), closed, language)
-        if closed.file is not None:
-            yield closed.file.path, closed.file.content
-    slug = manifest_path.rpartition("/")[0]
-    ended = [displayed for displayed, closed in expired.items() if closed.is_early]
-    if ended and f"{slug}/{SHOWN}" in before:
-        yield f"{slug}/{SHOWN}", _with_ended((files / slug / SHOWN).read_bytes(), ended)
-    package = f"{slug}/{_PACKAGE}"
-    if package not in before:
-        return
-    content = _updated_package((files / package).read_bytes(), expired)
-    yield package, content
-    old_digest, new_digest = before[package], hashlib.sha256(content).hexdigest()
-    for top_folder in (slug, *(f"{language.code}/{slug}" for language in config.languages[1:])):
-        home = f"{top_folder}/{_HOME}"
-        if home in before:
-            text = (files / home).read_bytes().replace(old_digest.encode(), new_digest.encode())
-            yield home, text.replace(f'"{old_digest[:8]}"'.encode(), f'"{new_digest[:8]}"'.encode())
-
-
 def _with_ended(content: bytes, ended: Sequence[DisplayedList]) -> bytes:
     """Return what a village shows once the lists ``ended`` are gone, so that the log reports them."""
     page_states = read_shown(content)
@@ -236,22 +237,21 @@ def _with_ended(content: bytes, ended: Sequence[DisplayedList]) -> bytes:
     return replace(page_states, records={**page_states.records, **changed}).content()
 
 
-def _updated_package(before: bytes, expired: Mapping[DisplayedList, ExpiredList]) -> bytes:
-    """Return a village's Data Package, updated for the closed lists ``expired``."""
-    from generator._internal.site.downloads.data_package import entry_line, package_text, schema_text
-
-    package = json.loads(before)
-    names = {path.rpartition("/")[2].rpartition(".")[0] for displayed in expired for path in displayed.paths}
-    files = {closed.file.path.rpartition("/")[2]: closed.file for closed in expired.values() if closed.file}
-    lines = []
-    for entry in package.pop("resources"):
-        file = files.get(entry["path"])
-        if file is not None:
-            entry |= {"bytes": len(file.content), "hash": f"sha256:{file.sha256}"}
-        if file is not None or entry["name"] not in names:
-            schema = entry.pop("schema")
-            lines.append(entry_line(entry, schema_text(schema)))
-    return package_text(package, lines).encode()
+def _package_without(
+    tree: VillageTree, gone: Collection[str], digests: Mapping[str, str]
+) -> Iterator[tuple[str, bytes]]:
+    """Yield a village's Data Package without the files ``gone``, and the home pages that quote its digest."""
+    slug = tree.metadata.part.rpartition("/")[0]
+    path = f"{slug}/{_PACKAGE}"
+    if path not in digests:
+        return
+    package = json.loads((tree.files / path).read_bytes())
+    package["resources"] = [one for one in package["resources"] if f"{slug}/data/{one['path']}" not in gone]
+    content = json.dumps(package, ensure_ascii=False).encode()
+    yield path, content
+    for home in digests.keys() & {f"{top_folder}/{_HOME}" for top_folder in tree.metadata.tops}:
+        page = (tree.files / home).read_bytes()
+        yield home, with_digest(page, digests[path], hashlib.sha256(content).hexdigest())
 
 
 def language_of(path: str, config: CountyConfig) -> Language | None:

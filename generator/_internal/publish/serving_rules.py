@@ -32,7 +32,7 @@ MEDIA_TYPES: Mapping[str, tuple[str, ...]] = {
     "application/pdf": ("pdf",),
     "application/zip": ("zip",),
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": ("xlsx",),
-    "application/octet-stream": ("sig", "tsr"),
+    "application/octet-stream": ("sig", "tsr", "after"),
     "image/svg+xml": ("svg",),
     "image/png": ("png",),
     "image/jpeg": ("jpg", "jpeg"),

@@ -315,6 +315,19 @@ def load_village(
     return replace(loaded, shown=fingerprint, today=today)
 
 
+def after_display(village_data: VillageData, resource: Resource) -> VillageData:
+    """Return the data from which the page of a list on display is made once that display is over."""
+    path, tables, closed = resource.path, dict(village_data.tables), dict(village_data.closed)
+    obligation = _closed_unless_displayed(village_data.obligations[path], date.max)
+    if (table := public_table(resource, obligation)) is None:
+        del tables[path]
+        closed[path] = totals_of_closed(resource)
+    else:
+        tables[path] = table
+    obligations = {**village_data.obligations, path: obligation}
+    return replace(village_data, obligations=obligations, tables=tables, closed=closed, today=date.max)
+
+
 def _closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:
     display = obligation.display
     if display is None or not obligation.item.is_private or display.start <= today <= display.end:

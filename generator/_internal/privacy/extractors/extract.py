@@ -24,6 +24,7 @@ from generator._internal.formats.text_piece import (
     unreadable,
     with_location,
 )
+from generator._internal.model.site import AFTER
 from generator._internal.privacy.detectors.name_prefilter import may_name
 from generator._internal.privacy.detectors.prefilter import is_suspicious, may_match
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
@@ -192,7 +193,7 @@ def _is_pdf(content: bytes) -> bool:
 
 
 def _suffix(name: str) -> str:
-    return name.rpartition(".")[2].lower() if "." in name else ""
+    return name.removesuffix(AFTER).rpartition(".")[2].lower() if "." in name else ""
 
 
 def may_hold_personal_data(text: str, prefilter: Callable[[str], bool] = may_match) -> bool:

@@ -19,7 +19,7 @@ from generator._internal.messages.findings.privacy_findings import (
     is_in_picture,
 )
 from generator._internal.model.finding import Finding, Place, Severity
-from generator._internal.model.site import File
+from generator._internal.model.site import AFTER, File
 from generator._internal.model.village import Contact, Township, Village
 from generator._internal.privacy.allowed_in_pages import page_allowances
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
@@ -213,7 +213,7 @@ def _links_to(contact: Contact) -> tuple[bytes, bytes]:
 
 def _may_leak(path: str, content: bytes, links: Mapping[bytes, int]) -> bool:
     """Return whether an output file needs the full scan; ``links`` maps office links to their digit runs."""
-    if not path.endswith(_GENERATED_SUFFIXES):
+    if not path.removesuffix(AFTER).endswith(_GENERATED_SUFFIXES):
         return True
     runs = _count_runs(content)
     # Every page names an office. When office numbers account for all digit runs, there is nothing to search.

@@ -179,7 +179,7 @@ def publish_site(
         change = SiteChange(config, county, site, manifest, served, state_after(log.entries), records)
         if problems := outdated_site(change, options.outdated(change)):
             return problems
-        registers = PublicationRegisters(config, log.records, county)
+        registers = PublicationRegisters(config, county=county)
         plan = plan_release(
             change,
             target,

@@ -141,7 +141,7 @@ def _serve_again(
         number = len(log.entries) + 1
         draft = begin_release(target, "draft")
         copy_release(chosen, draft)
-        registers, read = PublicationRegisters(config, log.records, options.county), tree_reader()
+        registers, read = PublicationRegisters(config, county=options.county), tree_reader()
         withdrawal = remove_expired_lists(target, draft, options.day, registers, read)
         manifest = withdrawal.manifest
         if chosen != served:

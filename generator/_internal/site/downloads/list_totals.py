@@ -2,10 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import io
-from decimal import Decimal, InvalidOperation
-
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.site import TOTALS_HEADER
@@ -26,16 +22,3 @@ def totals_csv(totals: Totals) -> bytes:
     sums = ((harmless(name), _ALL, f"{total:f}") for name, total in totals.sums.items())
     groups = ((_GROUP, harmless(group), f"{total:f}") for group, total in totals.groups.items())
     return TOTALS_HEADER + format_csv([(_ROWS, _ALL, totals.rows), *sums, *groups]).encode()
-
-
-def read_totals_csv(content: bytes) -> Totals | None:
-    """Return the rows and sums that ``totals_csv`` wrote; None for any other file."""
-    if not content.startswith(TOTALS_HEADER):
-        return None
-    try:
-        (_name, _scope, rows), *lines = csv.reader(
-            io.StringIO(content[len(TOTALS_HEADER) :].decode(), newline="")
-        )
-        return Totals(int(rows), {name: Decimal(total) for name, _scope, total in lines if name != _GROUP})
-    except (ValueError, InvalidOperation):
-        return None

@@ -1,0 +1,42 @@
+"""Renders ahead what replaces each list on display, for releases that outlive its last day."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import nullcontext
+from dataclasses import replace
+
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.model.site import AFTER, File, Site
+from generator._internal.site.community_terms import own_terms
+from generator._internal.site.downloads.data_package import publish_resource
+from generator._internal.site.localised_sites import with_language_prefix
+from generator._internal.site.mkdocs.page_renderer import PageRenderer
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.period.expired_list import until_notice
+from generator._internal.site.village.period.period_page import period_page
+from generator._internal.site.village_data import VillageData, after_display
+
+
+def closed_files(
+    village_data: VillageData,
+    sites: Iterable[tuple[Language | None, Site]],
+    renderer: Renderer,
+    page_renderer: PageRenderer,
+) -> list[File]:
+    """Return the closed pages in the languages of ``sites``, and the commitments that they link to."""
+    lists = [one for one in village_data.checked_village.package.resources if until_notice(village_data, one)]
+    contents: dict[str, bytes] = {}
+    for language, site in sites:
+        for resource in lists:
+            closed = replace(after_display(village_data, resource), prefix=site.top)
+            with use_language(language):
+                published = publish_resource(closed, resource)
+                with nullcontext() if site.top else own_terms(closed):
+                    page = period_page(closed, renderer.below(site.top), resource, published)
+                page = with_language_prefix(page, closed.url, site.top)
+                contents[page.path] = page_renderer.print(site, page)
+            _totals, *commitment = published.files
+            contents |= {file.path: file.content for file in commitment}
+    return [File(f"{path}{AFTER}", content) for path, content in contents.items()]
