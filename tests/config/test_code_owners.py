@@ -38,15 +38,8 @@ def test_the_narrowest_place_stands_last_with_all_who_answer_for_it():
     ]
 
 
-def test_gitlab_asks_one_of_each_section():
-    found = lines("gitlab")
-
-    assert found[-4:] == [
-        "[青石村][1]",
-        "/content/qingxi/qingshi/ @qs-sh @qingxi-zhen @org/nongjing",
-        "[竹园村][1]",
-        "/content/qingxi/zhuyuan/ @qingxi-zhen @org/nongjing",
-    ]
+def test_gitlab_gets_no_sections_since_each_would_need_an_approval():
+    assert lines("gitlab") == lines("github")
 
 
 @pytest.mark.parametrize(
@@ -55,7 +48,6 @@ def test_gitlab_asks_one_of_each_section():
         ("content/qingxi/qingshi/finance/2026-01.csv", "@qs-sh"),
         ("content/qingxi/shan/finance/2026-01.csv", "@qingxi-zhen"),
         ("content/baiyun/he/finance/2026-01.csv", "@org/nongjing"),
-        ("schemas/finance.yaml", "@admin"),
     ],
 )
 def test_gitea_reads_regular_expressions(path: str, owner: str):
@@ -64,14 +56,15 @@ def test_gitea_reads_regular_expressions(path: str, owner: str):
     assert fitting[-1][1] == owner
 
 
-def test_gitlabs_rules_name_accounts_and_leave_out_places_without_one():
-    rules = json.loads(
-        code_owners(
-            People(reviewers=STAFF.reviewers[:1] + STAFF.reviewers[3:]), "content", "gitlab-rules", TITLES
-        )
-    )
+def test_gitea_asks_the_administrator_about_everything_but_records():
+    assert lines("gitea")[0] == "!content/.* @admin"
 
-    assert rules == [{"name": "青石村", "approvals_required": 1, "usernames": ["qs-sh"]}]
+
+def test_gitlab_gets_one_rule_which_any_reviewer_meets():
+    (rule,) = json.loads(code_owners(STAFF, "content", "gitlab-rules", TITLES))
+
+    assert rule["approvals_required"] == 1
+    assert rule["usernames"] == ["qs-sh", "qingxi-zhen", "org/nongjing", "admin"]
 
 
 def test_a_place_in_whose_list_nobody_has_an_account_is_reported():

@@ -17,20 +17,19 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
 
     Reviewers own the folders ("places") that they review; administrators (``keepers``) own the rest. Only
     people with an account on the host are listed. ``content`` is the content root's path in the repository,
-    ``titles`` the names of places. "gitlab-rules" gives one approval rule per place, in the form of GitLab's
-    API.
+    ``titles`` the names of places. A change needs one of its owners, no more.
     """
-    place_titles = titles or {}
     if form == "gitlab-rules":
-        return _rules(everybody, place_titles)
+        # An approval rule has no path, and a request must meet every rule.
+        accounts = _accounts((*everybody.reviewers, *everybody.keepers))
+        rule = {"name": _("全县"), "approvals_required": 1, "usernames": accounts}
+        return json.dumps([rule] if accounts else [], ensure_ascii=False, indent=1) + "\n"
     lines = [f"# {_('由 cunwu owners 根据 site_config/people.yaml 写成，不要手工改')}"]
-    for title, folder, people in _areas(everybody, place_titles):
+    for title, folder, people in _areas(everybody, titles or {}):
         owners = " ".join(f"@{account}" for account in _accounts(people))
         if not owners:
             lines.append(f"# {_('{title}：名单里没有人有账号').format(title=title)}")
             continue
-        if form == "gitlab":
-            lines.append(f"[{title}][1]")
         lines.append(f"{_pattern(folder, content, form)} {owners}")
     return "".join(f"{line}\n" for line in lines)
 
@@ -52,15 +51,6 @@ def _accounts(people: Sequence[Person]) -> list[str]:
 def _pattern(folder: str, content: str, form: str) -> str:
     path = "" if not folder else content if folder == EVERYWHERE else f"{content}/{folder}"
     if form == "gitea":
-        # Gitea reads regular expressions, matched against the whole path.
-        return f"{re.escape(path)}/.*" if path else ".*"
+        # Gitea reads regular expressions, and asks the owners of every line that matches; "!" negates.
+        return f"{re.escape(path)}/.*" if path else f"!{re.escape(content)}/.*"
     return f"/{path}/" if path else "*"
-
-
-def _rules(everybody: People, titles: dict[str, str]) -> str:
-    rules = [
-        {"name": title, "approvals_required": 1, "usernames": _accounts(people)}
-        for title, _folder, people in _areas(everybody, titles)
-        if _accounts(people)
-    ]
-    return json.dumps(rules, ensure_ascii=False, indent=1) + "\n"

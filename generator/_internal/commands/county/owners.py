@@ -9,18 +9,23 @@ import click
 from generator._internal.commands.common_options import output_option, root_option, write_report
 from generator._internal.config.code_owners import FORMS, code_owners
 from generator._internal.config.county_config import load_config
+from generator._internal.config.engine_version import LOCK
 from generator._internal.config.people import load_staff
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
+from generator._internal.scaffold.engine_lock import read_lock
 
 
 @click.command()
 @click.option(
-    "--format", "form", type=click.Choice(FORMS), default="github", help=N_("给哪个平台看；默认 github")
+    "--format",
+    "form",
+    type=click.Choice(FORMS),
+    help=N_("给哪个平台看；默认是建县时 --host 写的那一个，否则 github"),
 )
 @root_option
 @output_option
-def owners(form: str, root: Path, output: Path | None) -> None:
+def owners(form: str | None, root: Path, output: Path | None) -> None:
     """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
     config = load_config(root)
     county = walk_county(config)
@@ -28,6 +33,9 @@ def owners(form: str, root: Path, output: Path | None) -> None:
     titles = {village.folder: village.name for village in county.villages}
     titles |= {township.folder: township.name for township in county.townships}
     content = config.settings.content.relative_to(root).as_posix()
+    if form is None:
+        hosts = read_lock(root).hosts if (root / LOCK).is_file() else ()
+        form = hosts[0] if len(hosts) == 1 else "github"
     write_report(code_owners(people, content, form, titles), output)
     listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
