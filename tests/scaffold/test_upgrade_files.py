@@ -126,3 +126,9 @@ def test_a_lock_that_is_missing_or_broken_is_one_message(county: Path, content: 
     with pytest.raises(SetupError) as caught:
         plan_upgrade(county, NEW)
     assert caught.value.file == FILE
+
+
+def test_the_line_ends_of_a_windows_clone_are_no_edit(county: Path):
+    (county / PIPELINE).write_bytes((county / PIPELINE).read_bytes().replace(b"\n", b"\r\n"))
+
+    assert actions(county)[PIPELINE] is FileAction.CHANGED

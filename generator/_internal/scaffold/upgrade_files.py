@@ -164,11 +164,11 @@ def _steps(root: Path, locked: Mapping[str, str], files: Mapping[str, bytes]) ->
 
 
 def _file_action(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:
-    ours = None if before is None else sha256(before)
     theirs = None if after is None else sha256(after)
-    if ours is None:
+    if before is None:
         return FileAction.ADDED if base is None else FileAction.GONE
-    if ours == base:
+    # Git for Windows checks files out with its own line ends.
+    if base in (sha256(before), sha256(before.replace(b"\r\n", b"\n"))):
         return FileAction.REMOVED if theirs is None else FileAction.CHANGED
     return FileAction.EDITED if theirs == base else FileAction.KEPT
 
