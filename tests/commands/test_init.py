@@ -198,3 +198,25 @@ def test_at_a_terminal_three_things_are_asked_and_again_when_wrong(installed: Pa
     assert "区划代码是 6 位或 12 位数字" in text
     assert "清溪镇，代码 999901000000，文件夹 qingxi" in text
     assert (tmp_path / "county/content/qingxi/township.yaml").is_file()
+
+
+def test_an_old_git_is_named_before_anything_is_made(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    (git := tmp_path / "git").write_text("#!/bin/sh\necho git version 2.25.1\n", "ascii")
+    git.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+
+    done = cunwu("init", tmp_path / "county", "--code", "999900", "--name", "安和县")
+
+    assert "git 太旧" in done.stderr
+    assert list(tmp_path.iterdir()) == [git]
+
+
+def test_the_address_and_the_host_that_are_given_stay_with_the_county(tmp_path: Path):
+    root = tmp_path / "county"
+    cunwu("init", root, "--code=999900", "--name=安和县", "--host=gitea", "--site-url=https://a.invalid/")
+    (root / "site_config/people.yaml").write_text(
+        "keepers: [{name: a, role: 管理员, accounts: ['@a']}]", "utf-8"
+    )
+
+    assert "\nsite_url: https://a.invalid/\n" in (root / "site_config/county.yaml").read_text("utf-8")
+    assert "!content/.* @a" in cunwu("owners", "--root", root).stdout

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
+from generator._internal.config.site_address import SERVED_AT, find_address
 from generator._internal.model.site import NavEntry
 from generator._internal.scaffold.template_files import template_text
 from tests.support.counties import ROOT, written
@@ -26,6 +27,8 @@ def test_the_files_that_we_ship_draw_no_warning(tmp_path: Path):
 @pytest.mark.parametrize(
     ("text", "told"),
     [
+        ("site_url: a.invalid", "site_url：应当是网站的地址"),
+        ("markdown_extensions: [admonition, footnotes, abbr]", "markdown_extensions: abbr：本程序不采用"),
         ("repo_url: x", "repo_url：本程序不采用"),
         ("use_directory_urls: false", "use_directory_urls：本程序不采用"),
         ("hooks: [own.py]", "hooks: own.py：本程序不采用"),
@@ -117,3 +120,26 @@ def test_only_what_is_named_or_linked_is_published(tmp_path: Path):
     assert (own.pages, own.styled) == (["a.md", "b/b.md"], ["css/b.css", "bg.png"])
     assert set(own.linked) == set(linked)
     assert own.warnings == ["提醒：mkdocs.yml，a.md：找不到 docs/gone.pdf"]
+
+
+def test_the_files_of_the_domain_need_no_link_and_the_rest_is_named(tmp_path: Path):
+    asked = [".well-known/a/b", "CNAME", "MP_verify_Ab1.txt", "baidu_verify_codeva-x.html", "robots.txt"]
+    left = {
+        "docs/a/b.txt": "x",
+        "docs/draft.txt": "草稿",
+        "docs/index.html": "x",
+        "docs/long.txt": "x" * 2000,
+    }
+    files = {f"docs/{name}": "x" for name in (*asked, ".gitkeep", ".well-known/.DS_Store")}
+
+    own = read(tmp_path, "plugins: [cunwu]", files | left)
+
+    assert (list(own.files), own.left_out, own.warnings) == (asked, list(left), [])
+
+
+def test_the_address_is_the_county_s_then_that_of_mkdocs_then_the_served_one(tmp_path: Path):
+    for number, file in enumerate((SERVED_AT, "mkdocs.yml", "site_config/county.yaml")):
+        written(tmp_path, file, f"site_url: https://{number}.invalid/\n")
+
+        assert find_address(tmp_path) == (f"https://{number}.invalid/", file)
+        assert bool(MkDocsFile(tmp_path).warnings) == (number == 2)

@@ -68,6 +68,9 @@ def work(tmp_path_factory: pytest.TempPathFactory) -> Path:
     assert report.failures == []
     site = root / "site"
     (site / "paper.pdf").write_bytes(PDF)
+    (site / ".well-known").mkdir()
+    for name in ("proof.txt", ".secret"):
+        (site / ".well-known" / name).write_text("token", encoding="ascii")
     (site / ".secret").write_text("secret", encoding="ascii")
     (site / "disclosure-log.jsonl").write_text('{"a": 1}\n', encoding="ascii")
     put_out(site, work / "www", 1)
@@ -293,6 +296,12 @@ def test_the_audit_site_wants_a_password_and_is_kept_by_nobody(server: Server, w
     assert answer.headers["cache-control"] == "no-store"
     assert answer.headers["x-robots-tag"] == "noindex"
     assert set(SAFE) <= set(answer.headers)
+
+
+def test_well_known_is_the_one_hidden_name_that_is_served(server: Server):
+    paths = ("/.well-known/proof.txt", "/.well-known/.secret", "/.secret")
+
+    assert [server.get(path).status for path in paths] == [200, 404, 404]
 
 
 def test_the_public_host_knows_nothing_of_the_audit_site(server: Server, work: Path):

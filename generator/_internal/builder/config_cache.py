@@ -18,8 +18,9 @@ from typing import Any, ClassVar, TypeVar
 
 from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.builder.digests import DEEPEST, ENGINE, config_digest, site_chapters
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig, load_config, mask_digits, printable
 from generator._internal.config.engine_version import engine_version
+from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.village import Contact, Village
@@ -63,7 +64,13 @@ def read_config(root: Path) -> LoadedConfig:
 
     config = load_config(root, needs_private=False)
     require_valid_checks(config.catalogue)
-    return LoadedConfig(config, config_digest(root), engine_version(), tuple(MkDocsFile(root).warnings))
+    own = MkDocsFile(root)
+    warnings = tuple(own.warnings)
+    # Drafts are no fault of mkdocs.yml, so they fail no ``mkdocs build --strict``.
+    if own.left_out:
+        notice = _("这些文件没有登出，mkdocs.yml 和它的网页都没有用到：{files}")
+        warnings += (notice.format(files=mask_digits(printable("、".join(own.left_out)))),)
+    return LoadedConfig(config, config_digest(root), engine_version(), warnings)
 
 
 def cached_config(root: Path, cache: CacheDatabase, before: int) -> LoadedConfig:

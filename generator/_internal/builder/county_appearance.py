@@ -37,7 +37,8 @@ def read_county_appearance(root: Path) -> CountyAppearance:
     # mkdocs.yml may name any file of the theme, and a template may include any.
     sources = [path for folder in folders for path in _files(folder) if path.suffix in (".j2", ".html")]
     texts = (path.read_text("utf-8", "replace") for path in sources)
-    referencing_text = " ".join([*_texts(values), *own.files, *texts])
+    shown = {name: path for name, path in own.files.items() if name not in own.of_domain}
+    referencing_text = " ".join([*_texts(values), *shown, *texts])
     files = [(path.relative_to(folder).as_posix(), path) for folder in folders for path in _files(folder)]
     overrides = [
         (name, _digest(path)) for name, path in files if _affects_pages(name, path, referencing_text)
@@ -45,7 +46,7 @@ def read_county_appearance(root: Path) -> CountyAppearance:
     translations = [(path.name, _digest(path)) for path in _files(root / WORDS) if path.suffix == ".po"]
     # A county without pages, logo, colour or copyright keeps the digests that its log has.
     known = dict(files)
-    added = [(name, _digest(path)) for name, path in own.files.items() if name not in known]
+    added = [(name, _digest(path)) for name, path in shown.items() if name not in known]
     if any(look := (own.menu, own.logo, own.colour, own.copyright)):
         added.append((PLUGIN, repr(look)))
     of_pages = [entry for entry in overrides if not entry[0].startswith(("items/", "layouts/"))] + added

@@ -11,6 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from generator._internal.config.config_reader import Section, load_section
+from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
@@ -78,8 +79,6 @@ def _digits(phone: str) -> str:
 
 # A tag of BCP 47: language, perhaps script, perhaps region. It becomes the folder of its pages.
 _LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
-# The site's address, which appears in links, QR codes and feeds.
-_ADDRESS = re.compile(r"https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/%-]*)?", re.ASCII)
 _HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
 _CODE = re.compile(r"[0-9]{6}([0-9]{6})?", re.ASCII)
 # The most wanted items; they come first on the home page and within their category.
@@ -193,7 +192,7 @@ def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
         categories={key: categories.text(key) for key in categories.names()},
         contacts=contacts,
         filing_numbers=section.texts("filing_numbers"),
-        site_url=section.text("site_url", ""),
+        site_url=section.text("site_url", "") or find_address(root)[0],
         thresholds=_thresholds(section.section("thresholds")),
         private_hosts=section.texts("private_hosts"),
         receipts=root / receipts if receipts else None,
@@ -231,8 +230,8 @@ def _require_plausible(section: Section, county: Section, settings: Settings) ->
         county.fail(_("应当是 12 位的区划代码，如 999900000000"), "code")
     if settings.disclosure_start.year < _FIRST_YEAR:
         section.fail(_("年份写错了：{day}").format(day=settings.disclosure_start), "disclosure_start")
-    if settings.site_url and not _ADDRESS.fullmatch(settings.site_url):
-        section.fail(_("应当是网站的地址，如 https://cunwu.example.gov.cn/"), "site_url")
+    if settings.site_url and not is_address(settings.site_url):
+        section.fail(_(NO_ADDRESS), "site_url")
     for host in settings.private_hosts:
         if not _HOST.fullmatch(host.strip()):
             section.fail(

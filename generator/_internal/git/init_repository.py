@@ -3,14 +3,22 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
 from generator._internal.git.run_git import git_output, git_text, run_git
 from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
 
 _BRANCH = "main"
+
+
+def require_recent_git() -> None:
+    """Raise SetupError if git is missing, or lacks the options that we use."""
+    if tuple(map(int, re.findall("[0-9]+", git_text(Path("/"), "version")))) < (2, 31):
+        raise SetupError(_("git 太旧，需要 2.31 以上"))
 
 
 def hash_option(peer: Path) -> str:

@@ -6,19 +6,16 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
-from generator._internal.config.own_site.own_files import page_url
+from generator._internal.config.own_site.own_files import PORTAL_FILES, page_url
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
-from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.records.find_files import RESERVED_SLUGS, County
-
-_PORTAL_FILES = ("index.html", "404.html", "sw.js", "feed.xml", MANIFEST)
 
 
 def require_free_addresses(config: CountyConfig, county: County) -> None:
     """Raise SetupError where a page, or a file that it links to, would take the place of another."""
     own = MkDocsFile(config.root)
-    ours = (*(RESERVED_SLUGS - {"assets"}), *_PORTAL_FILES, *config.settings.languages)
+    ours = (*(RESERVED_SLUGS - {"assets"}), *PORTAL_FILES, *config.settings.languages)
     owners = dict.fromkeys(ours, _("程序自己的网页"))
     owners |= {township.folder: township.name for township in county.townships}
     owners |= {village.slug: village.name for village in county.villages}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -33,6 +34,7 @@ from generator._internal.scaffold.template_files import (
 )
 
 REQUIREMENTS, ENGINE = "ci/requirements.txt", "ci/engine.txt"
+SETTINGS = "site_config/county.yaml"
 _SCRIPTS = ".sh"
 _DEMO_NAME = N_("示范县（演示数据）")
 
@@ -83,7 +85,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
             "items": ", ".join(BASIC_ITEMS),
             "start": answers.start.isoformat(),
         }
-        files["site_config/county.yaml"] = _fill_template("county.yaml", settings)
+        files[SETTINGS] = _fill_template("county.yaml", settings)
     files[PEOPLE] = template_text("people.yaml").encode()
     files["README.md"] = _fill_template("readme.md", values)
     ignored = template_text("gitignore")
@@ -95,6 +97,11 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     files[".gitignore"] = ignored.encode()
     files["CODEOWNERS"] = code_owners(People(), "content", "github").encode()
     return dict(sorted(files.items()))
+
+
+def with_setting(settings: bytes, key: str, value: str) -> bytes:
+    """Return county.yaml with ``value`` in the line of ``key``, which may have been a comment."""
+    return re.sub(f"^(# )?{key}: .*", f"{key}: {value}", settings.decode(), flags=re.MULTILINE).encode()
 
 
 def place_files(

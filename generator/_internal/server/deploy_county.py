@@ -34,6 +34,7 @@ from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import by_file, finding_lines
 from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
+from generator._internal.server.served_address import commit_address
 from generator._internal.server.work_clone import WorkClone, require_own
 from generator._internal.system.console import Console
 from generator._internal.system.crash import CRASHED, print_crash
@@ -55,6 +56,7 @@ class DeployJob:
     lists_address: str = ""
     key: Path | None = None
     tsa_url: str = ""
+    site_url: str = ""  # where ``target`` is served, if the server or code host knows
     check_format: str = "text"
     is_server: bool = False  # whose guard has scanned each commit
     is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
@@ -153,6 +155,7 @@ class _Deployment:
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises _StepError only while the site is as it was."""
         job, has_cut_log = self.job, _has_cut_log(self.job.target)
+        self._commit_address()
         self._fetch_lists()
         for name in clone.restore_log(job.target):
             self.console.warn(
@@ -217,6 +220,15 @@ class _Deployment:
 
     def _fail(self) -> None:
         self.exit_code = self.exit_code or 1
+
+    def _commit_address(self) -> None:
+        if not self.job.site_url:
+            return
+        try:
+            with self.step(_("网站的地址没有记进仓库，见上面")):
+                commit_address(self.job.root, self.job.site_url, self.job.branch)
+        except _StepError as error:
+            self.console.warn(str(error))
 
     def _fetch_lists(self) -> None:
         job, lists = self.job, named_lists_folder(self.job.root)

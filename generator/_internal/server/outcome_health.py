@@ -51,6 +51,11 @@ def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthR
         return
     yield from examine_erasures(server_paths)
     yield holidays_reading(config, today)
+    if not config.settings.site_url:
+        message = _("还不知道网站的地址，张贴页和填报台上没有链接和二维码")
+        yield HealthReading(
+            "address", Health.DOUBTFUL, message, _("在 site_config/county.yaml 里写上 site_url")
+        )
 
 
 def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) -> Iterator[HealthReading]:

@@ -39,7 +39,9 @@ nav: [{关于本站: about.md}]
 FILES = {
     "mkdocs.yml": SETTINGS,
     "docs/about.md": "本站由农经科主办。[常见问题](帮助/问题.md#怎样问) ![图](img/map.svg)\n",
-    "docs/帮助/问题.md": "# 常见问题\n\n[关于](../about.md) [首页](../index.md)\n",
+    "docs/帮助/问题.md": "# 常见问题\n\n[关于](../about.md) [首页](../index.md)[^1]\n\n"
+    "!!! note\n    请看\n\n[^1]: 第 3.2 条",
+    "docs/.well-known/proof": "token",
     "docs/notes.md": "没有写进 nav 的",
     "docs/own.js": "",
     "site_config/theme/css/own.css": "h1 { background: url(../img/ground.svg) }",
@@ -92,6 +94,10 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
 
     assert pages_of(county / "build/mkdocs") == site
     assert (built.stderr.count("plugins: search"), told.count("plugins: search")) == (1, 1)
+    assert (county / "build/mkdocs/.well-known/proof").read_text("utf-8") == "token"
+    assert "docs/notes.md" in built.stderr and "找不到" not in built.stderr
+    assert re.search('admonition-title">(?!Note<).*id="fn:1"', site["帮助/问题/index.html"].decode(), re.S)
+    assert not any(b"admonitions.css" in site[name] for name in ("about/index.html", "sw.js"))
     village = site["xi/index.html"].decode()
     assert '<a href="../about/">关于本站</a>' in village
     assert "&copy; 县农业农村局" in village
@@ -218,7 +224,12 @@ def test_no_village_is_added_at_the_address_of_a_page(county: Path):
 
 @pytest.mark.parametrize(
     ("name", "old"),
-    [("docs/帮助/问题.md", "常见问题"), ("mkdocs.yml", "县农业农村局"), ("docs/img/map.svg", "</svg>")],
+    [
+        ("docs/帮助/问题.md", "常见问题"),
+        ("mkdocs.yml", "县农业农村局"),
+        ("docs/img/map.svg", "</svg>"),
+        ("docs/.well-known/proof", "token"),
+    ],
 )
 def test_personal_data_in_a_file_of_the_county_stops_the_build(county: Path, name: str, old: str):
     changed(county, name, (old, f"身份证{number(1)} {old}"))
@@ -239,6 +250,7 @@ def test_personal_data_in_a_file_of_the_county_stops_the_build(county: Path, nam
         ("site_config/theme/img/ground.svg", "<svg>", "<svg><g/>", True),
         ("mkdocs.yml", "indigo", "brown", True),
         ("mkdocs.yml", "[cunwu]", "[]", True),
+        ("docs/.well-known/proof", "token", "another", False),
         ("docs/notes.md", "没有", "还没有", False),
     ],
 )
@@ -306,3 +318,12 @@ def test_mkdocs_ng_in_the_place_of_mkdocs_gives_the_same_site(county: Path, tmp_
 
     assert str(packages / "mkdocs") in mkdocs(county, "--version", python=python)
     assert pages_of(county / "build/mkdocs") == pages_of(other / "site")
+
+
+def test_mkdocs_is_warned_that_another_file_is_not_used(county: Path, caplog: pytest.LogCaptureFixture):
+    from mkdocs.config import load_config
+
+    config = load_config(str(written(county, "other.yml", SETTINGS) / "other.yml"))
+    config.plugins.on_config(config)
+
+    assert ["other.yml" in record.message for record in caplog.records] == [True]

@@ -19,7 +19,7 @@ from generator._internal.reports.village_summaries import VillageSummary, digest
 from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
 from generator._internal.site.mkdocs.assets import linked_files, public_files, theme_files
 from generator._internal.site.mkdocs.manual import reading_pages
-from generator._internal.site.mkdocs.own_pages import own_pages
+from generator._internal.site.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
 from generator._internal.site.portal.portal_site import portal_plans
@@ -115,7 +115,9 @@ class PortalRenderer:
         return theme_files(self._config.root, self._config.settings, self._page_renderer)
 
     def _public(self) -> tuple[File, ...]:
-        linked = linked_files(self._page_renderer.config.theme, self._page_renderer.own_site.linked)
+        own = self._page_renderer.own_site
+        names = (*own.linked, *own.of_domain, *([NOTES_STYLE] if own.pages else []))
+        linked = linked_files(self._page_renderer.config.theme, names)
         ours = public_files(self._page_renderer, self._assets, self._config.languages)
         return tuple({file.path: file for file in (*linked, *self._assets, *ours)}.values())
 

@@ -17,15 +17,19 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import is_name, with_administrator
+from generator._internal.config.site_address import NO_ADDRESS, is_address
 from generator._internal.git.hooks.install_diff_driver import driver_commands
+from generator._internal.git.init_repository import require_recent_git
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (
+    SETTINGS,
     EngineVersion,
     county_files,
     create_private_repository,
     create_repository,
     require_empty,
+    with_setting,
 )
 from generator._internal.scaffold.engine_lock import git_requirement, is_pinned, requirement_for
 from generator._internal.scaffold.engine_wheel import wheel_to_carry
@@ -68,6 +72,9 @@ from generator._internal.scaffold.village_list import read_village_list
     metavar="NAME",
     help=N_("管理员推送时用的名称；写了，就只有这个人能改设置、批准第一位审核人，也只有名单上的人能推送"),
 )
+@click.option(
+    "--site-url", default="", metavar="URL", help=N_("网站的地址；不写就用服务器的域名或 Pages 的地址")
+)
 def init(
     folder: Path,
     code: str | None,
@@ -80,14 +87,18 @@ def init(
     sample: bool,
     village_list: Path | None = None,
     administrator: str = "",
+    site_url: str = "",
 ) -> None:
     """Create a repository in DIR and print the next steps."""
     require_empty(folder)
-    has_options = any((code, name, townships, start, private, village_list))
+    require_recent_git()
+    has_options = any((code, name, townships, start, private, village_list, site_url))
     if sample and has_options:
         raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
     if administrator and not is_name(administrator):
         raise click.UsageError(f"--administrator {_('只能用小写字母、数字和短横')}")
+    if site_url and not is_address(site_url):
+        raise click.UsageError(f"--site-url {_(NO_ADDRESS)}")
     notes: tuple[str, ...] = ()
     if village_list is None:
         answers = _answers(code, name, townships, start, is_demo=sample)
@@ -105,6 +116,8 @@ def init(
         create_private_repository(private_folder)
     message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
     files = county_files(answers, engine, private_setting)
+    if site_url:
+        files[SETTINGS] = with_setting(files[SETTINGS], "site_url", site_url)
     if wheel:
         files[wheel.path] = wheel.content
     if administrator:

@@ -39,6 +39,7 @@ def deploy(target: Path, root: Path) -> None:
         lists_address=given.get("CUNWU_PRIVATE", ""),
         key=Path(given["CUNWU_KEY"]) if "CUNWU_KEY" in given else None,
         tsa_url=given.get("CUNWU_TIMESTAMP", ""),
+        site_url=given.get("CUNWU_SITE_URL", ""),
         check_format=given.get("CUNWU_FORMAT", "text"),
         is_server="CUNWU_RECEIVED" in given,
         is_night=given.get("CUNWU_NIGHT", "0") != "0",

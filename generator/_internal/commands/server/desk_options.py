@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 import click
 
 from generator._internal.commands.clerk.county_desk import checked_address
-from generator._internal.config.config_reader import load_section
+from generator._internal.config.site_address import find_address
 from generator._internal.desk.hosting.install_desk import DeskPlan, require_own_folders
 from generator._internal.messages import N_, _
 from generator._internal.server.desk_service import DESK_PORT, DeskPaths, DeskService, installed_desk
@@ -87,7 +87,8 @@ def plan_desk(
     )
     url = urlsplit(address)
     if url.scheme == "https":
-        require_apart(url.hostname or "", (domain, f"audit.{domain}", _site_host(county)))
+        site_host = urlsplit(find_address(county)[0]).hostname or ""
+        require_apart(url.hostname or "", (domain, f"audit.{domain}", site_host))
     else:
         # A trial without a web server.
         service = replace(service, port=int(url.netloc.partition(":")[2]))
@@ -96,9 +97,3 @@ def plan_desk(
     if host is not None:
         require_desk_host(host)
     return DeskPlan(service, administrator or "admin", host)
-
-
-def _site_host(county: Path) -> str:
-    """Return the host in the site_url of the county at ``county``, or ""."""
-    file = county / "site_config/county.yaml"
-    return urlsplit(load_section(file, county).text("site_url", "") if file.is_file() else "").hostname or ""

@@ -22,6 +22,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.desk.hosting.install_desk import install_own_desk, install_separate_desk
 from generator._internal.git.hooks.hook_templates import NIGHT
 from generator._internal.git.hooks.install_hooks import install_list_hooks, install_publisher
+from generator._internal.git.init_repository import require_recent_git
 from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import command, git_output
 from generator._internal.messages import N_, _
@@ -66,7 +67,11 @@ _GENERATED_HEADER = "# Written by cunwu install-server, which also renews it.\n"
     help=N_("接收推送的系统用户，如 git，没有就建立：仓库、密钥、网站都归它，每天也由它发布（用 root 运行）"),
 )
 @click.option(
-    "--name", "domain", default="", metavar="DOMAIN", help=N_("网站的域名：写好 nginx 的配置并载入")
+    "--name",
+    "domain",
+    default="",
+    metavar="DOMAIN",
+    help=N_("网站的域名：写好 nginx 的配置并载入，二维码也用它"),
 )
 @click.option("--listen", default="", help=N_("监听的端口或地址：8080、127.0.0.1:8080"))
 @click.option(
@@ -101,6 +106,7 @@ _GENERATED_HEADER = "# Written by cunwu install-server, which also renews it.\n"
 @click.option(
     "--administrator", default="", metavar="NAME", help=N_("填报台第一位管理员的登录名，默认 admin")
 )
+@click.option("--address", hidden=True)
 @click.option("--no-desk-setup", is_flag=True, hidden=True)
 def install_server(
     repository: Path,
@@ -124,13 +130,19 @@ def install_server(
     desk_key: Path | None = None,
     administrator: str = "",
     no_desk_setup: bool = False,
+    address: str | None = None,
 ) -> None:
     """Make REPOSITORY (bare, new or there already) take pushes, and publish its main branch into TARGET."""
+    require_recent_git()
     file_stem = repository.name.removesuffix(".git")
     default_work_folder = repository.with_name(f"{file_stem}-work") / file_stem
     work_folder = work or Path(stored_setting(repository, "work") or default_work_folder)
+    if domain:
+        # A loopback port lies behind a proxy, and readers never see it.
+        port = "" if listen.startswith(("127.", "[::1]")) else listen.rpartition(":")[2]
+        address = f"http://{domain}/" if port in ("", "80") else f"http://{domain}:{port}/"
     # What is not given again stays as it is.
-    optional = {"alarm": alarm, "key": key, "timestamp": timestamp}
+    optional = {"alarm": alarm, "key": key, "timestamp": timestamp, "address": address}
     settings = {option: str(value) for option, value in optional.items() if value is not None}
     # Older installations accepted log lines written elsewhere, and their county may rely on that.
     if own_log is None:

@@ -13,9 +13,18 @@ from pathlib import Path
 from posixpath import normpath
 from typing import Any
 
+from generator._internal import MANUAL_FOLDER
 from generator._internal.config.config_reader import load_section, read_config_text
-from generator._internal.config.own_site.own_files import file_in, follow_links, linked_name, page_url
+from generator._internal.config.own_site.own_files import (
+    WELL_KNOWN,
+    file_in,
+    follow_links,
+    is_for_domain,
+    linked_name,
+    page_url,
+)
 from generator._internal.config.own_site.primary_colour import colour_of, is_too_pale, readable
+from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import SET_UP_PATHS
@@ -23,6 +32,7 @@ from generator._internal.model.site import NavEntry
 
 FILE, PLUGIN, THEME = "mkdocs.yml", "cunwu", "site_config/theme"
 STYLE = "assets/cunwu.css"
+EXTENSIONS = ("tables", "fenced_code", "sane_lists", "toc", "admonition", "footnotes")
 _HOOK = "generator/engine/mkdocs_hook.py"
 _BOOLEANS = {"true": True, "false": False}
 # What every page needs, whether mkdocs.yml names it or not.
@@ -30,8 +40,9 @@ _THEME_DEFAULTS = {"name": "material", "language": "zh-CN", "favicon": "assets/c
 _ASSETS = {"extra_css": [STYLE], "extra_javascript": ["assets/cunwu.js", "assets/reader.js"]}
 # The keys that take effect always, and with the plug-in alone. Those below "extra" are for templates.
 _HONOURED = re.compile(
-    r"site_name|site_dir|docs_dir|dev_addr|strict|watch|validation|extra|extra_css|extra_javascript"
+    r"site_name|site_url|site_dir|docs_dir|dev_addr|strict|watch|validation|extra|extra_css|extra_javascript"
     rf"|theme\.(name|custom_dir|language|favicon)|plugins: {PLUGIN}|hooks: {_HOOK}"
+    rf"|markdown_extensions: ({'|'.join(EXTENSIONS)})"
 )
 _WITH_PLUGIN = ("nav", "copyright", "theme.logo", "theme.palette.primary")
 _AS_IT_IS = (("use_directory_urls", True), ("theme.font", False))
@@ -43,7 +54,8 @@ class MkDocsFile:
     """A county's mkdocs.yml; one that is missing asks for nothing. Raises SetupError when it is broken.
 
     ``values`` are for MkDocs. ``files`` are all that the county publishes of its own, by name; ``styled`` and
-    ``linked`` name those that its style sheets and its pages link to. A file that names neither the plug-in
+    ``linked`` name those that its style sheets and its pages link to, ``of_domain`` those that need no link.
+    ``left_out`` are the other files of its folder. A file that names neither the plug-in
     nor the hook means what it meant before there was one: it has no pages, logo, colour or copyright.
     """
 
@@ -84,6 +96,12 @@ class MkDocsFile:
             self._read_look(theme)
             self.menu = tuple(self._entries(self.values.get("nav")))
         self.linked = self._add_linked(self.pages)
+        others = dict(self._other_files())
+        self.of_domain = [name for name, path in others.items() if has_plugin and is_for_domain(name, path)]
+        self.files |= {name: others.pop(name) for name in self.of_domain}
+        self.left_out = [f"{self._docs}/{name}" for name in others]
+        if address := self.values.get("site_url"):
+            self._check_address(str(address))
 
     def written(self) -> dict[str, object]:
         """Return the keys as they are written; raises SetupError without the file, which pages need."""
@@ -113,6 +131,22 @@ class MkDocsFile:
 
     def _warn(self, key: str, problem: str) -> None:
         self.warnings.append(_("提醒：{file}，{key}：{problem}").format(file=FILE, key=key, problem=problem))
+
+    def _check_address(self, address: str) -> None:
+        if not is_address(address):
+            self._warn("site_url", _(NO_ADDRESS))
+        elif address.rstrip("/") != find_address(self._root)[0].rstrip("/"):
+            self._warn("site_url", _("site_config/county.yaml 写了另一个地址，以那里的为准"))
+
+    def _other_files(self) -> Iterator[tuple[str, Path]]:
+        folder = self._root / self._docs
+        # In the program's own checkout, the sample's folder of pages holds the manual.
+        if folder not in self._folders or folder.resolve() == MANUAL_FOLDER:
+            return
+        for name in sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*")):
+            is_hidden = "/." in "/" + name.removeprefix(f"{WELL_KNOWN}/")
+            if not is_hidden and name not in self.files and (path := file_in([folder], name)):
+                yield name, path
 
     def _docs_folder(self) -> str:
         """Return the folder of the pages; it must be one whose changes builds and the log notice."""
@@ -176,13 +210,13 @@ class MkDocsFile:
 
 
 def _keys(values: dict[str, Any], above: str = "") -> Iterator[str]:
-    """Yield the keys that ask for something, those of the theme one by one, and each plug-in and hook."""
+    """Yield the keys that ask for something, those of the theme one by one, as also plug-ins and the like."""
     for name, value in values.items():
         key = f"{above}{name}"
         if key in ("theme", "theme.palette"):
             for inner in _listed(value):
                 yield from _keys(inner, f"{key}.") if isinstance(inner, dict) else [key]
-        elif key in ("plugins", "hooks"):
+        elif key in ("plugins", "hooks", "markdown_extensions"):
             for inner in _listed(value):
                 yield from (f"{key}: {one}" for one in (inner if isinstance(inner, dict) else [inner]))
         elif (key, value) not in _AS_IT_IS:

@@ -1,4 +1,4 @@
-"""Finds the files that mkdocs.yml names, and those that they name in turn; no others are published."""
+"""Finds the files that mkdocs.yml names, those that they name in turn, and those of the domain."""
 
 from __future__ import annotations
 
@@ -9,9 +9,14 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from urllib.parse import unquote
 
+from generator._internal.model.manifest import NAME as MANIFEST
+
+PORTAL_FILES = ("index.html", "404.html", "sw.js", "feed.xml", MANIFEST)
+WELL_KNOWN = ".well-known"
+_LONGEST_PROOF = 1024
 # Links of Markdown and of style sheets start from their file, those of HTML from the page's address.
 _LINK = re.compile(
-    r"""(?:\]\(|^ {0,3}\[[^]\n]+\]:|url\(|@import(?=\s*["'])|(?P<html>\b(?:src|href)=))\s*"""
+    r"""(?:\]\(|^ {0,3}\[(?!\^)[^]\n]+\]:|url\(|@import(?=\s*["'])|(?P<html>\b(?:src|href)=))\s*"""
     r"""(?P<target><[^>\n]+>|"[^"\n]+"|'[^'\n]+'|(?:[^()"'\n]|\([^()\n]*\))+)""",
     re.MULTILINE,
 )
@@ -28,6 +33,16 @@ def file_in(folders: Iterable[Path], name: str) -> Path | None:
         if os.path.isfile(path) and path.resolve().is_relative_to(folder.resolve()):  # noqa: PTH113
             return path
     return None
+
+
+def is_for_domain(name: str, path: Path) -> bool:
+    """Return whether hosts and crawlers ask for this file by its name, so that no page links to it."""
+    if name in ("CNAME", "robots.txt") or name.startswith(f"{WELL_KNOWN}/"):
+        return path.suffix != ".md"
+    if "/" in name or name in PORTAL_FILES or path.suffix not in (".txt", ".html", ".xml"):
+        return False
+    # Each service has its own name for the proof of owning a domain; all are a short token, unlike a draft.
+    return path.stat().st_size <= _LONGEST_PROOF and name.isascii() and path.read_bytes().isascii()
 
 
 def linked_name(source: str, link: str) -> str | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import shutil
 import sys
 from collections.abc import Callable, Iterator
@@ -35,6 +34,7 @@ from generator._internal.scaffold.create_repository import (
     EngineVersion,
     county_files,
     create_repository,
+    with_setting,
     write_repository_files,
 )
 from generator._internal.scaffold.engine_lock import requirement_for
@@ -125,10 +125,6 @@ def _site_url(desk_port: int) -> str:
     return _address(free_port(desk_port % 65535 + 1, ["127.0.0.1"])) + "/"
 
 
-def _with_setting(settings: bytes, key: str, value: str) -> bytes:
-    return re.sub(f"^{key}: .*", f"{key}: {value}", settings.decode(), flags=re.MULTILINE).encode()
-
-
 def _install(paths: DeskPaths, target: Path, port: int) -> None:
     _run(
         "install-server",
@@ -149,7 +145,7 @@ def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Cons
     _require_demonstration(county)
     console.say(_("端口换了，正在重新发布演示县的网站……"))
     settings = county / _SETTINGS
-    settings.write_bytes(_with_setting(settings.read_bytes(), "site_url", _site_url(port)))
+    settings.write_bytes(with_setting(settings.read_bytes(), "site_url", _site_url(port)))
     if git_output(county, "status", "--porcelain", _SETTINGS):
         commit_new_files(county, [settings], _("更换演示网站的端口"))
     _run("sync", paths.repository, "--root", county)
@@ -173,7 +169,7 @@ def _make_county(folder: Path, site_url: str) -> None:
     names = [name for name in files if name.startswith(_SAMPLE_LISTS)]
     lists = {f"content/{name.removeprefix(_SAMPLE_LISTS)}": files.pop(name) for name in names}
     for key, value in (("site_url", site_url), ("private_content", "../county-private/content")):
-        files[_SETTINGS] = _with_setting(files[_SETTINGS], key, value)
+        files[_SETTINGS] = with_setting(files[_SETTINGS], key, value)
     # The made-up receipts travel as real ones do.
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)

@@ -72,6 +72,7 @@ class CountyCache:
         return self._snapshot or self.now()
 
     def _current_stats(self) -> Iterator[tuple[str, int, int]]:
+        yield _stat(f"{self._root}/mkdocs.yml")
         for name in ("schemas", "site_config"):
             for folder, _folders, files in os.walk(self._root / name):
                 yield from (_stat(f"{folder}/{file}") for file in sorted(files))

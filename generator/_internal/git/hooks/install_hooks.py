@@ -14,6 +14,7 @@ from generator._internal.git.hooks.hook_templates import (
     publishing_script,
     scripts,
 )
+from generator._internal.git.init_repository import require_recent_git
 from generator._internal.git.run_git import git_output, outside_git, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -71,10 +72,9 @@ def install_list_hooks(lists: Path, store: Path, *, force: bool) -> list[Install
 
 def _hooks_folder(folder: Path) -> Path:
     """Return where git looks for hooks, which core.hooksPath may have moved."""
-    path = git_output(folder, "rev-parse", "--path-format=absolute", "--git-path", "hooks")
-    if path is None:
-        raise SetupError(_("git 太旧，需要 2.31 以上"))
-    return Path(path)
+    require_recent_git()
+    path = run_git(folder, "rev-parse", "--path-format=absolute", "--git-path", "hooks")
+    return Path(os.fsdecode(path).removesuffix("\n"))
 
 
 def _install(path: Path, script: str, *, force: bool) -> InstalledHook:

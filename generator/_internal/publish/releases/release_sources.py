@@ -9,6 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import LOCK
+from generator._internal.config.site_address import SERVED_AT
 from generator._internal.git.repository_health import require_settled
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
@@ -36,8 +37,8 @@ def _records_at(config: CountyConfig, commit: str) -> str:
 
 def _config_at(config: CountyConfig, commit: str) -> list[str]:
     listing = git_output(config.root, "ls-tree", "-r", commit, *SET_UP_PATHS) or ""
-    # An upgrade of the program does not count as a change of settings.
-    return [line for line in listing.splitlines() if not line.endswith(f"\t{LOCK}")]
+    # Neither an upgrade of the program nor a noted address counts as a change of settings.
+    return [line for line in listing.splitlines() if not line.endswith((f"\t{LOCK}", f"\t{SERVED_AT}"))]
 
 
 def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.engine_version import LOCK
+from generator._internal.config.site_address import SERVED_AT
 from generator._internal.git.run_git import git_output, try_git
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, Manifest
@@ -18,7 +19,7 @@ from generator._internal.records.find_files import COUNTY, TOWNSHIP
 from generator._internal.system.atomic_write import write_atomic
 
 _STATE_FILE = f"{RELEASES}/.held-villages"
-_CONFIG_PATHS = (*SET_UP_PATHS, f":(exclude){LOCK}")
+_CONFIG_PATHS = (*SET_UP_PATHS, f":(exclude){LOCK}", f":(exclude){SERVED_AT}")
 
 
 @frozen

@@ -14,6 +14,7 @@ from functools import cache
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.site_address import SERVED_AT
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.proved_authors import UNKNOWN, Push, authors_by_path, joint_authors
 from generator._internal.git.run_git import git_output
@@ -38,8 +39,13 @@ from generator._internal.publish.releases.release_folders import current_release
 from generator._internal.publish.releases.stage_release import StagedRelease, manifest_in
 from generator._internal.records.stored_files import canonical_path, spellings_of
 
-# Configuration files that no page is rendered from.
-_NOT_RENDERED = ("site_config/people.yaml", "site_config/allowed_signers", "site_config/engine.lock")
+# Configuration files that change nothing which the log has as shown.
+_NOT_RENDERED = (
+    "site_config/people.yaml",
+    "site_config/allowed_signers",
+    "site_config/engine.lock",
+    SERVED_AT,
+)
 
 
 def shown_path(manifest_name: str) -> str:

@@ -11,7 +11,7 @@ private_content: @private@
 receipts: receipts
 # 从哪一天起的期间要公开。
 disclosure_start: "@start@"
-# 网站的地址：二维码、张贴页和搜索引擎用；还没有地址就不写这一行。
+# 网站的地址：二维码、张贴页和搜索引擎用。不写就用 mkdocs.yml 里的，再没有就用服务器或 Pages 的。
 # site_url: https://cunwu.example.gov.cn/
 # 没有省级规定时，页面上写「建议公开日」：期末后多少天。
 suggested_days: "15"

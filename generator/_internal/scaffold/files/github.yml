@@ -91,6 +91,15 @@ jobs:
           cache-dependency-path: ci/*.txt
       - name: 装上规定的版本
         run: sh ci/install.sh
+      - name: 网站的地址
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url) || {
+            echo "::error::读不到 Pages 的设置：请在 Settings → Pages 选「GitHub Actions」，再运行一次"
+            exit 1
+          }
+          echo "CUNWU_SITE_URL=$address" >>"$GITHUB_ENV"
       - name: 上一次生成的网站，没有变的不再生成
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
@@ -123,6 +132,7 @@ jobs:
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: public
+          include-hidden-files: true # .well-known
           retention-days: 1 # 里面有正在公示的名单
       - id: deploy
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

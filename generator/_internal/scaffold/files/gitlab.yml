@@ -78,6 +78,7 @@ pages:
     - >-
       [ -z "$CUNWU_TOKEN" ] || git remote set-url origin
       "$(printf '%s' "$CI_PROJECT_URL.git" | sed "s#://#://cunwu:$CUNWU_TOKEN@#")"
+    - export CUNWU_SITE_URL="$CI_PAGES_URL"
     - CUNWU_BRANCH="$CI_DEFAULT_BRANCH" sh ci/publish.sh "$CI_PROJECT_DIR/build/www"
     - rm -rf public && cp -rL build/www/current public && rm -rf public/.until
     # GitLab 自己不压缩：旁边有 .gz，才发压缩的

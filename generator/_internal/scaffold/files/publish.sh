@@ -9,6 +9,7 @@
 #   CUNWU_PRIVATE  不公开名单的仓库地址，票据也从那里取；没有设置、旁边也没有，就不显示名单
 #   CUNWU_KEY      给公开日志签名的 SSH 私钥文件
 #   CUNWU_STAGED   写 1：目标文件夹只是中转，随后由平台上线（GitHub、GitLab）
+#   CUNWU_SITE_URL 网站的地址：本县没有写 site_url 时，记进仓库
 #   CUNWU_TIMESTAMP 给公开日志盖时间戳的机构（RFC 3161）的地址
 #   CUNWU_FORMAT   检查结果的写法，默认 text；github 会显示在对应的行上
 set -u

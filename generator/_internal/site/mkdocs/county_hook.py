@@ -18,6 +18,8 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 from mkdocs.utils import clean_directory
 
+from generator._internal.config.own_site.mkdocs_file import FILE
+from generator._internal.config.own_site.own_files import WELL_KNOWN
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.frozen import frozen
@@ -69,6 +71,8 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         """Prepare MkDocs to render one village, or nothing."""
         self._village = OneVillage() if os.environ.get("CUNWU_VILLAGE") else None
         config.nav = None
+        if (name := Path(config.config_file_path).name) != FILE:
+            _LOG.warning(_("网站只照 mkdocs.yml 生成，{file} 里的外观和网页不采用").format(file=name))
         if self._village is None:
             config.theme.static_templates.clear()
             return
@@ -158,4 +162,5 @@ def _copy_portal(county: BuiltCounty, slug: str, target: Path) -> None:
 
 def _not_pages(folder: str, names: list[str]) -> set[str]:
     """Return hidden names, which hold a web server's data, and links, which may lead out of the site."""
-    return {name for name in names if name.startswith(".") or Path(folder, name).is_symlink()}
+    hidden = {name for name in names if name.startswith(".")} - {WELL_KNOWN}
+    return hidden | {name for name in names if Path(folder, name).is_symlink()}

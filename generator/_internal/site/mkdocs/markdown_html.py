@@ -9,6 +9,9 @@ from markdown import Markdown
 from markdown.extensions.toc import slugify_unicode
 from markdown.treeprocessors import Treeprocessor
 
+from generator._internal.config.own_site.mkdocs_file import EXTENSIONS
+from generator._internal.messages import _
+
 
 def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
     """Return ``text`` as HTML for the page at ``url``; ``chapter_urls`` are all addresses by chapter."""
@@ -24,12 +27,16 @@ def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
 def page_html(text: str, address: Callable[[str], str], picture: Callable[[str], str]) -> str:
     """Return ``text`` as HTML, with each link's ``address`` and each ``picture``'s."""
     converter = Markdown(
-        extensions=["tables", "fenced_code", "sane_lists", "toc"],
-        extension_configs={"toc": {"slugify": slugify_unicode, "permalink": False}},
+        extensions=EXTENSIONS,
+        extension_configs={
+            "toc": {"slugify": slugify_unicode, "permalink": False},
+            "footnotes": {"BACKLINK_TEXT": _("回到正文"), "BACKLINK_TITLE": "", "SUPERSCRIPT_TEXT": "[{}]"},
+        },
         output_format="html",
     )
     converter.treeprocessors.register(_Links(converter, address, picture), "manual-links", 1)
     converter.treeprocessors.register(_Tables(converter), "manual-tables", 0)
+    converter.treeprocessors.register(_Admonitions(converter), "admonition-titles", 0)
     # A long command scrolls sideways; the keyboard can scroll only what takes the focus.
     return converter.convert(text).replace("<pre>", '<pre tabindex="0">')
 
@@ -49,6 +56,16 @@ class _Links(Treeprocessor):
         for paragraph in root.iter("p"):
             if paragraph.find(".//img") is not None:
                 paragraph.set("tabindex", "0")
+
+
+class _Admonitions(Treeprocessor):
+    """Replaces the title that Markdown makes of an admonition's English kind."""
+
+    def run(self, root: Element) -> None:
+        for box in root.iterfind(".//p[@class='admonition-title']/.."):
+            kind = box.attrib["class"].split()[1]
+            if kind.isascii() and box[0].text == kind.capitalize():
+                box[0].text = _("注意") if kind in ("warning", "danger") else _("提示")
 
 
 class _Tables(Treeprocessor):

@@ -11,6 +11,9 @@ from generator._internal.config.own_site.own_files import linked_name, page_url
 from generator._internal.model.site import Page
 from generator._internal.site.cached_parts import LazyPage
 
+# Only a page with an admonition or a footnote loads it.
+NOTES_STYLE = "assets/admonitions.css"
+
 
 def own_pages(own: MkDocsFile, prefix: str) -> Iterator[LazyPage]:
     """Yield the pages below a language's ``prefix``; their text is the same in every language."""
@@ -32,4 +35,7 @@ def _page(own: MkDocsFile, name: str, prefix: str) -> Page:
         return "../" * url.count("/") + quote(path) + (f"#{fragment}" if fragment else "")
 
     title, text = own.read_page(name)
-    return Page(url, title, "", f'<div class="cw-own">\n{page_html(text, address, address)}\n</div>', url)
+    html = page_html(text, address, address)
+    if 'class="admonition' in html or 'class="footnote' in html:
+        html = f'<link rel="stylesheet" href="{"../" * url.count("/")}{NOTES_STYLE}">\n{html}'
+    return Page(url, title, "", f'<div class="cw-own">\n{html}\n</div>', url)
