@@ -12,10 +12,10 @@ inputs:
       (pip-compile --generate-hashes writes one); by default this very revision is installed
     default: ""
   base:
-    description: With head and user, also judge who may change what between these two commits
+    description: The tip of the main branch; with it, only the errors that head brings count, and who may change what
     default: ""
   head:
-    description: The last of those commits
+    description: The last commit of the request
     default: HEAD
   user:
     description: Who proposes them, by the name of their account
@@ -42,14 +42,12 @@ runs:
           "$pip" install --quiet --no-deps --no-build-isolation "$HERE"
         fi
         "$pip" check
-    - shell: bash
+    - if: inputs.base == ''
+      shell: bash
       env:
         ROOT: ${{ inputs.root }}
-        BASE: ${{ inputs.base }}
-      run: |
-        # With a base, the next step has Frictionless validate only what changed.
-        [ -n "$BASE" ] || set -- --frictionless
-        "$RUNNER_TEMP/cunwu/bin/cunwu" check --root "$ROOT" --format github "$@"
+      run: >-
+        "$RUNNER_TEMP/cunwu/bin/cunwu" check --root "$ROOT" --format github --frictionless
     - if: inputs.base != ''
       shell: bash
       env:

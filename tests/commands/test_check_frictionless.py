@@ -55,8 +55,12 @@ def test_an_unchanged_table_is_validated_only_on_request(tmp_path: Path):
     assert checked(root, "--frictionless") == checked(root, "--frictionless", "content/dong") == (1, TOO_HIGH)
 
 
-@pytest.mark.parametrize(("edits", "code"), [((BAD_EXAMPLE,), 1), ((BAD_EXAMPLE, OTHER_TABLE), 0)])
-def test_an_invalid_schema_stops_only_the_request_that_changes_it(tmp_path: Path, edits, code: int):
-    root = county_after(tmp_path, *edits)
+@pytest.mark.parametrize("how", ["--proposed", "--pushed"])
+def test_an_invalid_schema_fails_only_the_change_that_brings_it(tmp_path: Path, how: str):
+    root = county_after(tmp_path, BAD_EXAMPLE, OTHER_TABLE)
 
-    assert checked(root, *PROPOSED) == (code, [(SCHEMA, None, None, "frictionless-schema")])
+    assert checked(root, how, "--range", "HEAD~2..HEAD~") == (
+        1,
+        [(SCHEMA, None, None, "frictionless-schema")],
+    )
+    assert checked(root, how, "--range", "HEAD~..HEAD") == (0, [])

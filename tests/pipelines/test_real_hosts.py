@@ -10,6 +10,7 @@ import time
 from collections.abc import Iterator
 from datetime import date, timedelta
 from pathlib import Path
+from urllib.error import HTTPError
 from zipfile import ZipFile
 
 import pytest
@@ -25,6 +26,12 @@ QUARTER = f"{date.today():%Y}Q{(date.today().month + 2) // 3}"
 LEDGER, PAGE = f"content/qingxi/qingshi/finance/{MONTH}.csv", f"qingshi/finance/{MONTH}/index.html"
 ROWS = f"日期,摘要,收入,支出\n{MONTH}-01,上月结转,52000,\n{MONTH}-20,修水渠,,3200\n"
 LIST = "姓名,组,补贴项目,面积（亩）,标准,金额\n张某甲,一组,耕地地力保护补贴,5,100,500\n"
+PEOPLE = """editors:
+  - {name: qingshi, role: 青石村报账员, places: [qingxi/qingshi], accounts: ["@qingshi"]}
+  - {name: zhuyuan, role: 竹园村报账员, places: [qingxi/zhuyuan], accounts: ["@zhuyuan"]}
+keepers:
+  - {name: admin, role: 县管理员, accounts: ["@county-admin"]}
+"""
 
 
 class County(Repo):
@@ -100,9 +107,7 @@ def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published
     assert not (site / PAGE).exists()
     assert "48,800" in preview_of(gitea, "county").read(f"site/{PAGE}").decode(), done.stdout
 
-    while not json.loads(gitea.get(f"{api}/pulls/1"))["mergeable"]:
-        time.sleep(0.2)
-    gitea.send(f"{api}/pulls/1/merge", {"Do": "merge"})
+    merge(gitea, f"{api}/pulls/1")
     done = runner.work()
     assert done.returncode == 0, done.stdout
     assert "48,800" in (site / PAGE).read_text("utf-8")
@@ -122,6 +127,64 @@ def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published
     assert kept and not [path for path in kept if "张某甲".encode() in path.read_bytes()]
     county.cunwu("sync")
     county.cunwu("verify", site)
+
+
+def test_two_clerks_behind_a_broken_main_are_published_and_only_the_breaking_push_is_red(
+    gitea: Gitea, installed: Path, tmp_path: Path
+):
+    county, api, clerks = County(installed, tmp_path), f"repos/{OWNER}/clerks", ("qingshi", "zhuyuan")
+    for number, (slug, name) in enumerate(
+        {"zhuyuan": "竹园村", "hexi": "河西村", "hedong": "河东村"}.items(), 2
+    ):
+        county.cunwu("new-village", "qingxi", slug, name, f"99990120{number}000")
+    county.write("site_config/people.yaml", PEOPLE)
+    county.commit("各村和报账员")
+    runner, site = first_push(gitea, county, "clerks")
+    county.cunwu("sync")
+
+    county.git("branch", "qingshi")
+    county.write(LEDGER.replace("qingshi", "hexi"), ROWS.replace("3200", "三千多"))
+    county.write(LEDGER.replace("qingshi", "hedong"), ROWS)
+    county.git("branch", "zhuyuan", county.commit("两个村的账"))
+    county.git("push", "--quiet", "origin", "main")
+    done = runner.work()
+    assert done.returncode == 1 and "三千多" in done.stdout.partition("cunwu-status: published")[2], (
+        done.stdout
+    )
+    assert "48,800" in (site / PAGE.replace("qingshi", "hedong")).read_text("utf-8")
+
+    for number, clerk in enumerate(clerks, 1):
+        county.git("switch", "--quiet", clerk)
+        county.write(LEDGER.replace("qingshi", clerk), ROWS)
+        county.commit("上个月的账")
+        county.git("push", "--quiet", "origin", clerk)
+        gitea.colleague(clerk, "clerks").send(f"{api}/pulls", {"title": "账", "head": clerk, "base": "main"})
+        done = runner.work()
+        assert done.returncode == 0, done.stdout
+        (comment,) = json.loads(gitea.get(f"{api}/issues/{number}/comments"))
+        assert "hexi" not in comment["body"]
+        assert "48,800" in preview_of(gitea, "clerks").read(f"site/{PAGE}".replace("qingshi", clerk)).decode()
+
+    # One run publishes both.
+    merge(gitea, f"{api}/pulls/1")
+    merge(gitea, f"{api}/pulls/2")
+    done = runner.work()
+    assert done.returncode == 0, done.stdout
+    for clerk in clerks:
+        assert "48,800" in (site / PAGE.replace("qingshi", clerk)).read_text("utf-8")
+
+
+def merge(gitea: Gitea, request: str) -> None:
+    """Merge a request; Gitea answers 405 while it looks for conflicts."""
+    for _try in range(120):
+        try:
+            gitea.send(f"{request}/merge", {"Do": "merge"})
+            return
+        except HTTPError as error:
+            if error.code != 405:
+                raise
+            time.sleep(0.5)
+    raise TimeoutError(request)
 
 
 def preview_of(gitea: Gitea, name: str) -> ZipFile:

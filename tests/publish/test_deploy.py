@@ -380,13 +380,15 @@ def test_the_last_status_line_decides_and_sentences_only_without_one(lines, outc
     assert read_outcome(lines) is outcome
 
 
-def test_a_pipeline_has_frictionless_validate_what_was_pushed(county, capsys):
-    county.edit("schemas/publications.yaml", 'example: "2026-10-09"', "example: 十月")
+def test_a_pipeline_names_the_rules_that_it_cannot_enforce(county, capsys):
+    county.append("site_config/county.yaml", "sign_off: required\ncommit_signatures: required\n")
+    (county.root / "site_config/people.yaml").write_text("keepers: [{name: a, role: 管理员}]\n", "utf-8")
     county.correct()
     county.git("push", "origin", "main")
 
     assert county.deploy(is_pipeline=True) == (Outcome.PUBLISHED, 0)
-    assert "[frictionless-schema]" in capsys.readouterr().err
+    printed = capsys.readouterr().err
+    assert (printed.count("在代码托管平台上不起作用"), printed.count("只在合并请求里查")) == (1, 2)
 
 
 @pytest.mark.parametrize(

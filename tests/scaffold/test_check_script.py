@@ -10,7 +10,8 @@ import pytest
 
 from generator._internal.reports.report_formats import MARKER
 from tests.support.build.compiled import with_compiled_templates
-from tests.support.counties import changed, county_at, lean, written
+from tests.support.copies import lay
+from tests.support.counties import EXAMPLES, changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
 
 FILES = Path(__file__).parents[2] / "generator/_internal/scaffold/files"
@@ -47,7 +48,10 @@ def checked(county: Repo) -> tuple[subprocess.CompletedProcess[str], str]:
     return done, (county.root / "build/check/comment.md").read_text(encoding="utf-8")
 
 
-def test_a_sound_proposal_passes_with_a_preview(county: Repo):
+def test_a_sound_proposal_passes_with_a_preview_of_its_village_whatever_main_has(county: Repo):
+    lay(EXAMPLES / "good/empty-register", county.root)
+    changed(county.root, "content/dong/xi/finance/2026-02.csv", (",11800.00,", ",一万多,"))
+    county.git("branch", "--force", "main", county.commit("别人的错"))
     changed(county.root, NOTICE, ("三组蓄水池清淤停水通知", "三组停水改到周五"))
     county.commit("改通知")
     with_compiled_templates(county.root)
@@ -55,7 +59,8 @@ def test_a_sound_proposal_passes_with_a_preview(county: Repo):
     done, comment = checked(county)
 
     assert done.returncode == 0, done.stdout + done.stderr
-    assert comment.startswith(MARKER)
+    assert comment.startswith(MARKER) and "2026-02.csv" not in comment
+    assert not (county.root / "site/he").exists()
     page = (county.root / "site/xi/notice/2026-02-20/index.html").read_text(encoding="utf-8")
     assert "三组停水改到周五" in page
     assert (county.root / "build/check/gitlab.json").is_file()

@@ -79,7 +79,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
             pass
 
     job = yaml.safe_load((FILES / "gitlab.yml").read_text(encoding="utf-8"))["检查"]
-    ask, check = job["script"][1:3]
+    ask, check = job["script"][2:4]
     script = f"{ask}\n{check.replace('sh ci/check.sh', 'echo')}"
     server = ThreadingHTTPServer(("127.0.0.1", 0), GitLab)
     threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
@@ -87,7 +87,6 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
         "CI_API_V4_URL": f"http://127.0.0.1:{server.server_port}",
         "CI_PROJECT_ID": "12",
         "CI_MERGE_REQUEST_IID": "7",
-        "CI_MERGE_REQUEST_DIFF_BASE_SHA": "a",
         "CI_COMMIT_SHA": "b",
         "GITLAB_USER_LOGIN": "keeper",
         "PATH": os.environ["PATH"],
@@ -103,7 +102,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
         server.shutdown()
         server.server_close()
 
-    assert said == ["a b stranger\n", "a b 不知道是谁\n"]
+    assert said == ["refs/cunwu/target b stranger\n", "refs/cunwu/target b 不知道是谁\n"]
 
 
 def test_github_is_given_no_packed_copies_and_a_large_site_is_reported(tmp_path: Path):

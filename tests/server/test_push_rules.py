@@ -67,6 +67,36 @@ def test_a_clerk_may_not_change_the_village_next_door_even_if_it_is_put_back(rep
     assert codes(repo, "qingshi", start) == [("change-outside", THEIRS)]
 
 
+@pytest.mark.parametrize(
+    ("path", "text", "expected"),
+    [
+        (THEIRS, "日期\n", []),
+        ("site_config/people.yaml", PEOPLE.replace("/qingshi]", "/zhuyuan]"), [("change-outside", OURS)]),
+        ("purges/1.json", "{}", [("push-rewrites", "purges")]),
+    ],
+    ids=["records", "rules", "purge"],
+)
+def test_a_proposal_behind_main_answers_for_its_changes_by_main_s_rules(repo: Repo, path, text, expected):
+    proposal = change(repo, OURS)
+    repo.git("reset", "--hard", "HEAD~")
+
+    assert codes(repo, "qingshi", change(repo, path, text), proposal, is_proposed=True) == expected
+
+
+def test_a_proposal_behind_main_is_signed_by_main_s_keys(repo: Repo, tmp_path: Path):
+    key = make_key(tmp_path)
+    allow(repo.root / SIGNERS, "qingshi", key, 'namespaces="git"')
+    start = change(repo, "site_config/county.yaml", COUNTY + "commit_signatures: required\n")
+    repo.write(OURS, "日期\n")
+    signed(repo, key, "commit", "--all", "--message", "改")
+    proposal = repo.git("rev-parse", "HEAD")
+    repo.git("reset", "--hard", start)
+    revoked = change(repo, SIGNERS, "")
+
+    assert codes(repo, "qingshi", start, proposal, is_proposed=True) == []
+    assert codes(repo, "qingshi", revoked, proposal, is_proposed=True) == [("commit-unsigned", OURS)]
+
+
 def test_a_township_may_change_all_of_its_villages_and_no_other(repo: Repo):
     start = repo.git("rev-parse", "HEAD")
     change(repo, THEIRS)

@@ -10,6 +10,7 @@ import json
 import os
 import pwd
 import re
+import secrets
 import shutil
 import socket
 import subprocess
@@ -63,7 +64,7 @@ def ask(address: str, headers: dict[str, str], body: object = None, method: str 
 
 @dataclass(frozen=True)
 class Gitea:
-    """The server at ``address``, as its administrator sees it."""
+    """The server at ``address``, as the owner of ``token`` sees it."""
 
     address: str
     token: str
@@ -74,6 +75,16 @@ class Gitea:
     def send(self, path: str, body: object, method: str = "POST") -> Any:
         headers = {"Authorization": f"token {self.token}"}
         return json.loads(ask(f"{self.address}/api/v1/{path}", headers, body, method) or "null")
+
+    def colleague(self, name: str, repository: str) -> Gitea:
+        """Make an account that may write to ``repository``; return the server as that account sees it."""
+        password = secrets.token_urlsafe()
+        account = {"username": name, "email": f"{name}@example.invalid", "password": password}
+        self.send("admin/users", account | {"must_change_password": False})
+        self.send(f"repos/{OWNER}/{repository}/collaborators/{name}", {"permission": "write"}, "PUT")
+        login = {"Authorization": "Basic " + base64.b64encode(f"{name}:{password}".encode()).decode()}
+        token = ask(f"{self.address}/api/v1/users/{name}/tokens", login, {"name": "work", "scopes": ["all"]})
+        return Gitea(self.address, json.loads(token)["sha1"])
 
     def repository(self, name: str, *, is_private: bool = True) -> str:
         """Make a repository; return its address with the administrator's token."""

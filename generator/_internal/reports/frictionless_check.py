@@ -10,11 +10,8 @@ from pathlib import Path, PurePosixPath
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.arithmetic.derived_cells import complete_package
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.git.queries import list_changes
-from generator._internal.git.run_git import git_output
-from generator._internal.model.finding import Finding, Place, SetupError, Severity
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.item import DisclosureItem
-from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.resource import Package
 from generator._internal.model.table import ERASED, Table
 from generator._internal.records.csv_file import read_csv
@@ -23,28 +20,6 @@ from generator._internal.records.frictionless_adapter import FrictionlessValidat
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.table_reader import TableReader
 from generator._internal.reports.finding_json import masked
-
-
-def validate_changes(repository: Path, prefix: str, span: str) -> list[Finding]:
-    """Return the findings on the files that the commits A..B change in the county at ``prefix``."""
-    old, _dots, new = span.rpartition("..")
-    if new and not new.strip("0"):  # a deleted branch
-        return []
-    changes = list_changes(repository, [span if old.strip("0") else new or "HEAD"])
-    paths = [change.path.removeprefix(prefix) for change in changes if change.path.startswith(prefix)]
-    try:
-        return validate_county(repository / prefix, paths) if paths else []
-    except SetupError:  # the ordinary check reports it; who may change what is judged all the same
-        return []
-
-
-def validate_unpublished(root: Path) -> list[Finding]:
-    """Return the findings on the files that changed since the publication log last did."""
-    logged = git_output(root, "log", "-1", "--format=%H", "--", LOG)
-    if not logged:
-        return validate_county(root)
-    changed = git_output(root, "diff", "--name-only", "--relative", "-z", logged, "HEAD")
-    return validate_county(root, changed.strip("\0").split("\0")) if changed else []
 
 
 def validate_county(root: Path, below: Sequence[str] = ()) -> list[Finding]:

@@ -32,7 +32,7 @@ from generator._internal.publish.releases.publish_site import PublishResult, Unc
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
-from generator._internal.reports.finding_text import by_file, finding_lines
+from generator._internal.reports.finding_text import line_with_file
 from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
 from generator._internal.server.served_address import commit_address
 from generator._internal.server.work_clone import WorkClone, require_own
@@ -77,9 +77,6 @@ class Verbs(Protocol):
 
     def fetch_receipts(self) -> None:
         """Fetch the receipts that the records name."""
-
-    def check(self) -> None:
-        """Print the findings in the job's format."""
 
     def scan(self, since: str) -> bool:
         """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
@@ -165,11 +162,10 @@ class _Deployment:
             self.console.warn(_("正在公开的日志被截短了：请管理员查明原因"))
         examined = "" if job.is_pipeline or has_cut_log else clone.examined_commit(job.day)
         self._fetch_receipts(clone, examined)
-        self._annotate()
         self._scan(examined)
         self._build()
         if job.is_pipeline:
-            self._validate()
+            self._name_unenforced_rules()
         if not examined:
             self._verify_history()
         self._switch()
@@ -254,12 +250,6 @@ class _Deployment:
                 self.verbs.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 
-    def _annotate(self) -> None:
-        """Print the findings for a code host to show beside their lines; elsewhere the build lists them."""
-        if self.job.check_format != "text":
-            with self.step(_("设置有误，见上面"), title=_("检查")):
-                self.verbs.check()
-
     def _scan(self, examined: str) -> None:
         if examined and self.job.is_server:
             return
@@ -277,18 +267,14 @@ class _Deployment:
             self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
             self.exit_code = CRASHED
         elif report.errors:
-            self.console.warn(_("有错误的表先不公开，错在哪里见上面；其余照常发布"))
+            self.console.warn(_("有错误的新表和改动先不公开，错在哪里见上面；其余照常发布"))
 
-    def _validate(self) -> None:
-        """Print what Frictionless finds in the files changed since the last publication.
+    def _name_unenforced_rules(self) -> None:
+        from generator._internal.server.push.push_rules import unenforced_rules
 
-        A push to the main branch had no merge request to stop, and one table must not stop the county.
-        """
-        with self.step(_("没有核对完，见上面"), title="Frictionless"):
-            from generator._internal.reports.frictionless_check import validate_unpublished
-
-            for file, found in by_file(validate_unpublished(self.job.root)):
-                self.console.warn("\n".join((file, *finding_lines(found, "", None))))
+        with suppress(_StepError), self.step(""):  # a broken list of people stops no publication
+            for finding in unenforced_rules(self.job.root, is_proposed=False):
+                self.console.warn(line_with_file(finding))
 
     def _verify_history(self) -> None:
         if not (self.job.root / LOG).is_file():

@@ -47,6 +47,20 @@ class ProcessPool:
         )
 
 
+@frozen
+class SomeVillages:
+    """Has ``executor`` build the villages whose folders are among ``paths``, and leaves the others out."""
+
+    executor: BuildExecutor
+    paths: Sequence[str]
+
+    def run_jobs(self, tasks: Sequence[VillageJob], context: BuildContext) -> Iterator[Result]:
+        """Yield the results of those villages."""
+        content = context.config.display_path(context.config.settings.content)
+        wanted = [job for job in tasks if f"{content}/{job.village.folder}" in self.paths]
+        return self.executor.run_jobs(wanted, context)
+
+
 def _attempt(builder: VillageBuilder, job: VillageJob) -> Result:
     return builder.attempt(job)
 

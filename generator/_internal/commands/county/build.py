@@ -61,6 +61,7 @@ if TYPE_CHECKING:
 @click.option(
     "--whole", "is_whole", is_flag=True, help=N_("每份记录、每个网页都重新核对（网页被改动或删去时用）")
 )
+@click.option("--preview", metavar="A...B", help=N_("只生成这些提交改到的村；记录有错误，退出码也是 0"))
 def build(
     root: Path,
     as_of: date | None,
@@ -72,6 +73,7 @@ def build(
     patience: int,
     wait: float,
     is_whole: bool,
+    preview: str | None = None,
 ) -> None:
     """Build what changed and say what was done."""
     if content_from and not scheduler:
@@ -80,7 +82,7 @@ def build(
         raise click.UsageError(
             _("--bucket 要和 --scheduler 一起用；一台机器生成的，用 cunwu publish --bucket")
         )
-    from generator._internal.builder.workers.executors import ProcessPool
+    from generator._internal.builder.workers.executors import ProcessPool, SomeVillages
 
     executor: BuildExecutor = ProcessPool(workers or os.cpu_count() or 1)
     if scheduler:
@@ -93,8 +95,15 @@ def build(
             notify=lambda text: click.echo(text, err=True),
             deliver=_staging(root, address, endpoint) if address else None,
         )
-    report = build_and_report(root, executor, as_of=as_of, wait=wait, is_whole=is_whole)
-    if report.failures or report.errors:
+    if preview:
+        from generator._internal.reports.brought_findings import affected_paths, changed_paths
+
+        if paths := affected_paths(root, changed_paths(root, preview)):
+            executor = SomeVillages(executor, paths)
+    report = build_and_report(
+        root, executor, as_of=as_of, wait=wait, is_whole=is_whole, has_audit_site=not preview
+    )
+    if report.failures or (report.errors and not preview):
         raise SystemExit(1)
 
 

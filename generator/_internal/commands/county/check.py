@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
 from datetime import date
 from pathlib import Path
 
@@ -24,7 +25,8 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _
-from generator._internal.model.finding import Finding
+from generator._internal.model.finding import Finding, SetupError
+from generator._internal.model.publication_log import SET_UP
 from generator._internal.reports.finding_json import finding_as_dict, masked
 from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
@@ -33,6 +35,7 @@ from generator._internal.system.atomic_write import write_atomic
 
 # A commit waits for this many villages at most.
 _STAGED_VILLAGES = 10
+_HOST_REPORTS = {"markdown": "comment.md", "gitlab": "gitlab.json", "junit": "junit.xml"}
 
 
 @click.command()
@@ -54,7 +57,11 @@ _STAGED_VILLAGES = 10
 @click.option("--staged", is_flag=True, help=N_("只说暂存区里将要提交的记录有什么错误；提交时钩子自己会运行"))
 @click.option("--range", "span", metavar="A..B", help=N_("只查这些提交是不是有权做的：范围、签名、历史"))
 @click.option("--as", "user", default="", metavar="USER", help=N_("谁要提交：people.yaml 里的名称或账号"))
-@click.option("--proposed", "is_proposed", is_flag=True, help=N_("还在等审核，不要求第二个人的签名"))
+@click.option(
+    "--proposed", "is_proposed", is_flag=True, help=N_("是合并请求：也查它带来的错误，不要求第二个人的签名")
+)
+@click.option("--pushed", "is_pushed", is_flag=True, help=N_("已经进了主分支：只查这些提交带来的错误"))
+@click.option("--reports", type=click.Path(path_type=Path), help=N_("把给代码托管平台的报告写进这个文件夹"))
 @click.option("--desk", "is_desk", is_flag=True, help=N_("是服务器自己的填报台推送的；服务器的钩子自己会写"))
 def check(
     paths: tuple[Path, ...],
@@ -71,6 +78,8 @@ def check(
     fixes: bool = False,
     validates: bool = False,
     staged: bool = False,
+    is_pushed: bool = False,
+    reports: Path | None = None,
 ) -> None:
     """Print the findings below ``paths`` (default: all) and exit 1 when one of them is an error."""
     if staged and (paths or fixes or validates or span is not None):
@@ -81,28 +90,33 @@ def check(
         summary = _("记录有 {count} 处错误。不影响提交，请改好后再提交一次").format(count=count)
         if errors or form != "text":
             write_report_parts(
-                _report_parts(form, errors, summary if errors else "", shows_all=shows_all), output
+                report_parts(form, errors, summary if errors else "", shows_all=shows_all), output
             )
         raise SystemExit(1 if errors else 0)
     if span is not None and fixes:
         raise click.UsageError(_("--fix 不能和 --range 一起写"))
     if span is not None:
-        found = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
-        errors = list(found)
-        if is_proposed or validates:
-            from generator._internal.reports.frictionless_check import validate_changes
-
-            invalid = validate_changes(*_repository_and_prefix(root), span)
-            found += invalid
-            errors += (finding for finding in invalid if finding.is_error)
-        write_report_parts(
-            _report_parts(form, found, permission_summary(root, span, errors), shows_all=True), output
+        found = (
+            []
+            if is_pushed
+            else permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
         )
-        raise SystemExit(1 if errors else 0)
-    if user or is_proposed:
-        raise click.UsageError(_("--as 和 --proposed 要和 --range 一起写"))
-    if is_desk:
-        raise click.UsageError(_("--desk 要和 --range 一起写"))
+        # A server's repository has no files, and takes records with errors.
+        if is_pushed or ((is_proposed or validates) and (root / SET_UP).is_dir()):
+            found += _brought(root, span, as_of, workers)
+            count = sum(finding.is_error for finding in found)
+            summary = _("这次改动：错误 {errors} 处，提醒 {warnings} 处").format(
+                errors=count, warnings=len(found) - count
+            )
+        else:
+            summary = permission_summary(root, span, found)
+        write_report_parts(report_parts(form, found, summary, shows_all=True), output)
+        if reports:
+            for kind, name in _HOST_REPORTS.items():
+                write_report_parts(report_parts(kind, found, summary, shows_all=True), reports / name)
+        raise SystemExit(1 if any(finding.is_error for finding in found) else 0)
+    if user or is_proposed or is_desk or is_pushed or reports:
+        raise click.UsageError(_("--as、--proposed、--pushed、--reports、--desk 要和 --range 一起写"))
     # Every push waits for --range, which needs none of the checks.
     from generator._internal.builder.config_cache import load_county
     from generator._internal.reports.county_check import check_county
@@ -130,9 +144,30 @@ def check(
 
         findings.add(validate_county(root, below))
     summary = summary_line(findings, result.villages, result.rows)
-    write_report_parts(_report_parts(form, findings, summary, shows_all=shows_all), output)
+    write_report_parts(report_parts(form, findings, summary, shows_all=shows_all), output)
     if findings.errors:
         raise SystemExit(1)
+
+
+def _ends(span: str) -> tuple[str, str]:
+    old, _dots, new = span.rpartition("..")
+    if not old:
+        raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
+    return old, new
+
+
+def _brought(root: Path, span: str, as_of: date | None, workers: int | None) -> list[Finding]:
+    """Return the findings that the commits A..B bring, and the rules that no pipeline holds them to."""
+    from generator._internal.config.settings import load_settings
+    from generator._internal.reports.brought_findings import brought_findings
+    from generator._internal.server.push.push_rules import unenforced_rules
+
+    pinned, unenforced = None, []
+    with suppress(SetupError):  # it is among the findings
+        pinned = load_settings(root, needs_private=False).check_as_of
+        unenforced = list(unenforced_rules(root, is_proposed=True))
+    day = effective_date(as_of, pinned)
+    return brought_findings(root, *_ends(span), day=day, workers=workers or os.cpu_count() or 1) + unenforced
 
 
 def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
@@ -173,9 +208,7 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
         click.echo(_("已改写成规范写法：{path}").format(path=file.display_path), err=True)
 
 
-def _report_parts(
-    form: str, findings: Collection[Finding], summary: str, *, shows_all: bool
-) -> Iterator[str]:
+def report_parts(form: str, findings: Collection[Finding], summary: str, *, shows_all: bool) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
     if form in REPORTS:
         yield REPORTS[form](findings, _("村务公开检查"), summary)
@@ -248,9 +281,7 @@ def permission_findings(
     from generator._internal.server.push.push_rules import check_push
     from generator._internal.server.push.pushed_setup import require_sound_setup
 
-    old, separator, new = span.rpartition("..")
-    if not separator or not old:
-        raise click.UsageError(_("--range 写成 A..B；A 全为 0 表示新分支"))
+    old, new = _ends(span)
     repo_root, prefix = _repository_and_prefix(root)
     if not is_proposed and new.strip("0"):
         require_sound_setup(repo_root, old, new or "HEAD", prefix=prefix)

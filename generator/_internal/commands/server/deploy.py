@@ -10,7 +10,12 @@ import click
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.config_cache import load_county
 from generator._internal.builder.workers.executors import ProcessPool
-from generator._internal.commands.common_options import TERMINAL, effective_date, root_option
+from generator._internal.commands.common_options import (
+    TERMINAL,
+    effective_date,
+    root_option,
+    write_report_parts,
+)
 from generator._internal.commands.county.build import build_and_report, build_quietly
 from generator._internal.commands.server.publish import publish_and_report
 from generator._internal.commands.server.publish_common import publish_options
@@ -62,11 +67,6 @@ class JobVerbs:
 
         fetch_receipts(self.job.root, self.job.lists_address, TERMINAL, repairs=self.job.is_night)
 
-    def check(self) -> None:
-        from generator._internal.commands.county.check import check
-
-        _passes(check, "--root", self.job.root, "--format", self.job.check_format)
-
     def scan(self, since: str) -> bool:
         from generator._internal.commands.privacy.privacy import scan
 
@@ -75,7 +75,12 @@ class JobVerbs:
 
     def build(self, *, is_whole: bool, has_audit_site: bool) -> BuildReport:
         pool = ProcessPool(os.cpu_count() or 1)
-        return build_and_report(self.job.root, pool, is_whole=is_whole, has_audit_site=has_audit_site)
+        report = build_and_report(self.job.root, pool, is_whole=is_whole, has_audit_site=has_audit_site)
+        if self.job.check_format != "text":
+            from generator._internal.commands.county.check import report_parts
+
+            write_report_parts(report_parts(self.job.check_format, report.errors, "", shows_all=True), None)
+        return report
 
     def finish_build(self) -> BuildReport:
         return build_quietly(self.job.root, ProcessPool(os.cpu_count() or 1))

@@ -5,6 +5,23 @@ from __future__ import annotations
 from generator._internal.messages.translate import N_, Wording
 
 PERMISSIONS: dict[str, Wording] = {
+    "setup-broken": Wording(
+        N_("设置有误：{problem}"),
+        N_("改好以后才能检查记录；不是这次改的，请告诉管理员"),
+        example="site_config/county.yaml | problem=缺少「title」",
+    ),
+    "sign-off-unenforced": Wording(
+        N_("sign_off: required 在代码托管平台上不起作用，没有第二个人签名的记录也会公开"),
+        N_("请改成 optional，在平台上规定合并请求须经批准；或改用自己的服务器"),
+        severity="warning",
+        example="site_config/county.yaml",
+    ),
+    "push-unguarded": Wording(
+        N_("代码托管平台上，这项规定只在合并请求里查，直接推送的不查"),
+        N_("主分支要设成只收通过了检查的合并请求"),
+        severity="warning",
+        example="site_config/people.yaml",
+    ),
     "user-unknown": Wording(
         N_("名单里没有「{user}」"),
         N_("请管理员把这个账号写进 site_config/people.yaml 的 editors、reviewers 或 keepers"),

@@ -1,9 +1,9 @@
 #!/bin/sh
-# 合并请求来了：检查记录、谁可以改什么、个人信息，生成一份预览。写出 build/check/comment.md。
+# 合并请求来了：检查它带来的错误、谁可以改什么、个人信息，生成改到的村的预览。写出 build/check/comment.md。
 #
 #   sh ci/check.sh 起点 终点 谁
 #
-# 起点、终点是提交，谁是提交人在代码托管平台上的账号（写在 site_config/people.yaml）。可以设置：
+# 起点是主分支最新的提交，终点是合并请求的，谁是提交人在代码托管平台上的账号（写在 site_config/people.yaml）。可以设置：
 #   CUNWU          运行程序的命令，默认 cunwu
 #   CUNWU_FORMAT   检查结果的写法，默认 text；github 会显示在对应的行上
 set -u
@@ -43,22 +43,8 @@ lists=$(tr -d "\"'" <site_config/county.yaml | sed -n 's/^private_content[[:spac
 [ -z "$lists" ] || mkdir -p "$lists"
 
 step "检查"
-run check --format markdown --output "$out/comment.md"
-run check --format gitlab --output "$out/gitlab.json"
-run check --format junit --output "$out/junit.xml"
-run check --format "$form"
-note $? "记录有错误"
-
-step "谁可以改"
-# 这一步也把改过的表和表格定义交给 Frictionless 验证。
-run check --as "$who" --range "$base..$head" --proposed --format markdown --output "$out/who.md"
-run check --as "$who" --range "$base..$head" --proposed --format "$form"
-code=$?
-note $code "改了不归自己负责的文件，或者没有通过 Frictionless 的验证"
-if [ $code -ne 0 ] && [ -f "$out/who.md" ]; then
-    # 一条评论：第二份报告接在第一份后面，去掉它的记号。
-    { echo; sed 1d "$out/who.md"; } >>"$out/comment.md"
-fi
+run check --as "$who" --range "$base..$head" --proposed --format "$form" --reports "$out"
+note $? "这次改动带来了错误，或改了不归自己负责的文件"
 
 step "个人信息"
 run privacy scan --range "$base..$head" .
@@ -66,7 +52,7 @@ note $? "有不该公开的个人信息"
 
 if [ $worst -eq 0 ]; then
     step "预览"
-    run build
+    run build --preview "$base...$head"
     note $? "没有生成"
 fi
 if [ -n "${CI:-}" ] && [ -d site ]; then

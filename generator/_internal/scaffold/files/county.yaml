@@ -18,6 +18,7 @@ suggested_days: "15"
 # 每份记录要不要登记谁审核、哪天张贴（cunwu register 或填报台）。要就写 required，没有登记的会提醒。
 register: optional
 # 公开要不要第二个人用密钥签名审核；每个提交、每条公开日志要不要签名。要就写 required。
+# 在代码托管平台上，sign_off 不起作用，commit_signatures 只在合并请求里查。
 sign_off: optional
 commit_signatures: optional
 log_signatures: optional

@@ -41,7 +41,7 @@ jobs:
           sh ci/install.sh .venv/bin/pip
       - name: 检查
         env:
-          BASE: ${{ github.event.pull_request.base.sha }}
+          BASE: origin/${{ github.event.pull_request.base.ref }}
           HEAD: ${{ github.event.pull_request.head.sha }}
           WHO: ${{ github.event.pull_request.user.login }}
           CUNWU: .venv/bin/cunwu
@@ -106,3 +106,8 @@ jobs:
           rm -rf "$kept"
           sh ci/publish.sh "${TARGET:-/srv/cunwu}"
           mkdir -p "$kept" && mv site build/state "$kept" || :
+      - name: 这次推送有没有带来错误（其余的已经发布）
+        if: github.event_name == 'push'
+        env:
+          SPAN: ${{ github.event.before }}..${{ github.event.after }}
+        run: .venv/bin/cunwu check --range "$SPAN" --pushed

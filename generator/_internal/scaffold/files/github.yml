@@ -44,7 +44,7 @@ jobs:
         run: sh ci/install.sh
       - name: 检查
         env:
-          BASE: ${{ github.event.pull_request.base.sha }}
+          BASE: origin/${{ github.event.pull_request.base.ref }}
           HEAD: ${{ github.event.pull_request.head.sha }}
           WHO: ${{ github.event.pull_request.user.login }}
           CUNWU_FORMAT: github
@@ -136,3 +136,26 @@ jobs:
           retention-days: 1 # 里面有正在公示的名单
       - id: deploy
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
+  pushed:
+    name: 这次推送有没有带来错误
+    needs: publish
+    # 排队的发布会被后来的取代；各人的推送仍然各查各的。
+    if: always() && github.event_name == 'push'
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: "3.12"
+          cache: pip
+          cache-dependency-path: ci/*.txt
+      - name: 装上规定的版本
+        run: sh ci/install.sh
+      - name: 检查
+        env:
+          SPAN: ${{ github.event.before }}..${{ github.event.after }}
+        run: cunwu check --range "$SPAN" --pushed --format github

@@ -9,6 +9,9 @@
 #                  能推送分支的人读得到它；没有它，写了 people.yaml 的县就不能放行合并请求
 image: python:3.12-bookworm
 stages: [check, publish]
+workflow:
+  auto_cancel:
+    on_new_commit: interruptible # 排队的推送不取消，各查各的
 variables:
   GIT_DEPTH: "0" # 更正记录和公开日志都要全部历史
   PIP_CACHE_DIR: $CI_PROJECT_DIR/.cache/pip
@@ -29,13 +32,14 @@ default:
     policy: pull
     paths: [.cache/pip, site, build/state]
   script:
+    - git fetch --quiet origin "+refs/heads/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME:refs/cunwu/target"
     - code=0
     # 谁提的合并请求算谁的，不是谁点了运行
     - >-
       who=$(curl --silent --fail --header "PRIVATE-TOKEN: $CUNWU_COMMENT"
       "$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID" |
       python3 -c 'import json, sys; print(json.load(sys.stdin)["author"]["username"])' 2>/dev/null) || who=
-    - sh ci/check.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" "$CI_COMMIT_SHA" "${who:-不知道是谁}" || code=$?
+    - sh ci/check.sh refs/cunwu/target "$CI_COMMIT_SHA" "${who:-不知道是谁}" || code=$?
     - >-
       CUNWU_TOKEN="$CUNWU_COMMENT" cunwu comment build/check/comment.md --host gitlab
       --api "$CI_API_V4_URL" --repository "$CI_PROJECT_ID" --number "$CI_MERGE_REQUEST_IID"
@@ -92,6 +96,16 @@ pages:
     paths: [public]
     access: developer # 里面有正在公示的名单：只给开发者看，一天后删去；网站照常公开
     expire_in: 1 day
+这次推送有没有带来错误:
+  stage: .post
+  timeout: 20 minutes
+  interruptible: false
+  cache: []
+  dependencies: []
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE == "push"
+  script:
+    - cunwu check --range "$CI_COMMIT_BEFORE_SHA..$CI_COMMIT_SHA" --pushed
 每夜运行:
   stage: .post
   timeout: 5 minutes

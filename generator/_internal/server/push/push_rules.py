@@ -48,7 +48,8 @@ def check_push(
     with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet. The
     server's own desk (``is_desk``) may change all records and the reviewers, and no other setting. People and
     settings are read from the trusted commit ``old``; later versions count only where a keeper changed them,
-    or a reviewer was admitted. Raises SetupError if git fails or a list cannot be read.
+    or a reviewer was admitted. A proposal may be behind ``old``: its changes count from their merge base.
+    Raises SetupError if git fails or a list cannot be read.
     """
     repository = Repository(repo_root)
     tip = repository.find(new) if new.strip("0") else None
@@ -73,7 +74,11 @@ def check_push(
         return [Finding.of("user-unknown", Place(PEOPLE), user=user)]
     purges = _new_purges(repository, before, tip, prefix)
     base = before
-    if not reaches(repository.repo_root, tip, before) and old.strip("0"):
+    # A branch from before a purge would bring the erased history back.
+    may_lag = is_proposed and not purges and not _new_purges(repository, tip, before, prefix)
+    if may_lag and (fork := git_output(repo_root, "merge-base", before, tip)):
+        base = fork
+    elif not reaches(repository.repo_root, tip, before) and old.strip("0"):
         rewritten, problem = _after_purge(repository, before, tip, prefix, purges)
         if not rewritten:
             code = "push-unproved" if purges else "push-rewrites"
@@ -95,7 +100,7 @@ def check_push(
         others = [
             c for c in commits if not c.changes or any(change.path not in allowed for change in c.changes)
         ]
-        findings += _unsigned_commit_findings(repository, others, prefix)
+        findings += _unsigned_commit_findings(repository, others, prefix, base, before)
     if permissions.needs_sign_off and not is_proposed:
         reorganises = not is_desk and may_reorganise(permissions.people, user)
         findings += unsigned_changes(repository, commits, permissions, reorganises=reorganises)
@@ -127,6 +132,17 @@ def has_rules(repo_root: Path, commit: str, prefix: str = "") -> bool:
     commit_id = repository.find(commit)
     permissions = _rules_at(repository, commit_id, prefix) if commit_id else None
     return permissions is not None and _restricts_changes(permissions)
+
+
+def unenforced_rules(root: Path, *, is_proposed: bool) -> Iterator[Finding]:
+    """Yield the county's rules that a code host, which runs no hook, does not hold a change to."""
+    rules = load_rules(root)
+    if rules.needs_sign_off:
+        yield Finding.of("sign-off-unenforced", Place(_COUNTY, column="sign_off"))
+    if rules.needs_signed_commits and not is_proposed:
+        yield Finding.of("push-unguarded", Place(_COUNTY, column="commit_signatures"))
+    if rules.people.is_listed and not is_proposed:
+        yield Finding.of("push-unguarded", Place(PEOPLE))
 
 
 def _restricts_changes(permissions: Permissions) -> bool:
@@ -202,11 +218,13 @@ def _changed_files(
 
 
 def _unsigned_commit_findings(
-    repository: Repository, commits: Sequence[Commit], prefix: str
+    repository: Repository, commits: Sequence[Commit], prefix: str, base: str, trusted: str
 ) -> Iterator[Finding]:
+    at_base, current = repository.read([f"{commit}:{prefix}{SIGNERS}" for commit in (base, trusted)])
     for commit in reversed(commits):
         parent = commit.parents[0] if commit.parents else commit.id
         allowed = repository.read([f"{parent}:{prefix}{SIGNERS}"])[0]
+        allowed = current if allowed == at_base else allowed
         if len(commit.parents) < 2 and not repository.signer_of(commit.id, allowed or b""):
             path = commit.changes[0].path if commit.changes else SIGNERS
             yield Finding.of("commit-unsigned", Place(path), commit=commit.short)

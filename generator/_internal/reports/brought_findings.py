@@ -1,0 +1,126 @@
+"""Finds what a merge request or a push brings: the findings that the county has with it, and not without."""
+
+from __future__ import annotations
+
+import os
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import date
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from generator._internal.checks.succession import successions
+from generator._internal.config.county_config import load_config, mask_digits
+from generator._internal.git.checkouts import worktree
+from generator._internal.git.queries import commit_of
+from generator._internal.git.repository import Repository
+from generator._internal.git.run_git import git_output, git_text, run_git, try_git
+from generator._internal.model.finding import Finding, HaltError, Place, SetupError, Severity
+from generator._internal.model.publication_log import SET_UP, SET_UP_PATHS
+from generator._internal.records.find_files import walk_county
+from generator._internal.reports.county_check import check_county
+from generator._internal.reports.frictionless_check import validate_county
+from generator._internal.system.relative_paths import is_below
+
+_MERGE = ("-c", "user.name=cunwu", "-c", "user.email=role@desk.invalid", "merge", "--no-commit", "--ff")
+
+
+def brought_findings(root: Path, base: str, head: str, *, day: date, workers: int) -> list[Finding]:
+    """Return the findings that merging the commit ``head`` adds to those of ``base``; after zeros, all.
+
+    An error that a changed file had before is a warning. Only commits are read, so no lists or receipts.
+    """
+
+    def check(county: Path) -> list[Finding]:
+        found = check_county(county, as_of=day, workers=workers, below=below).findings
+        found.add(validate_county(county, changed))
+        return [finding for finding in found if finding.code != "receipt-missing"]
+
+    if head and not head.strip("0"):  # a deleted branch
+        return []
+    new = Repository(root).tip(head or "HEAD")
+    # A forced push has replaced its base, and answers for its last commit.
+    is_related = git_output(root, "merge-base", "--end-of-options", base, new)
+    old = commit_of(root, base if is_related else f"{new}^") if base.strip("0") else None
+    with _checkout(root, old or new) as after:
+        if old and try_git(after, *_MERGE, new).returncode:
+            # The host tells of the conflict; until it is settled, the branch is judged alone.
+            run_git(after, "reset", "--hard", new)
+            old = git_text(root, "merge-base", old, new)
+        changed = changed_paths(after, old) if old else []
+        if old and not changed:
+            return []
+        try:
+            below = affected_paths(after, changed)
+            found = check(after)
+        except HaltError:
+            raise
+        except SetupError as error:
+            place = Place(error.file or SET_UP, error.line, error.key or None)
+            return [Finding.of("setup-broken", place, problem=error.problem)]
+        if not old or not found:
+            return found
+        with _checkout(root, old) as before:
+            try:
+                return _not_among(found, check(before), after, before, changed)
+            except SetupError:  # whoever mends the settings did not cause the errors that they hid
+                return [finding for finding in found if finding.place.file in changed]
+
+
+def changed_paths(root: Path, revisions: str) -> list[str]:
+    """Return the files of the county that ``git diff`` names for ``revisions``."""
+    options = ("--name-only", "--relative", "--no-renames", "-z", "--end-of-options")
+    return os.fsdecode(run_git(root, "diff", *options, revisions, "--")).split("\0")[:-1]
+
+
+def affected_paths(root: Path, changed: Sequence[str]) -> list[str]:
+    """Return the folders and files in which the ``changed`` files can cause a finding; none means all."""
+    if any(
+        is_below(one, SET_UP_PATHS) or one.endswith(("/village.yaml", "/township.yaml")) for one in changed
+    ):
+        return []
+    config = load_config(root, needs_private=False)
+    villages, content = walk_county(config).villages, config.settings.content
+    folders: list[str] = []
+    for group in (*([one] for one in villages), *([*gone, *heirs] for gone, heirs in successions(villages))):
+        names = [config.display_path(content / village.folder) for village in group]
+        if any(is_below(path, names) for path in changed):
+            folders += names
+    return folders + [mask_digits(path) for path in changed if not is_below(path, folders)]
+
+
+@contextmanager
+def _checkout(root: Path, commit: str) -> Iterator[Path]:
+    prefix = git_text(root, "rev-parse", "--show-prefix")
+    with TemporaryDirectory(prefix="cunwu-") as folder, worktree(root, commit, Path(folder, "county")) as top:
+        yield (top / prefix).resolve()
+
+
+def _not_among(
+    found: list[Finding], known: list[Finding], after: Path, before: Path, changed: Sequence[str]
+) -> list[Finding]:
+    """Return what is left of ``found`` when each ``known`` finding has cancelled one.
+
+    Lines move, and messages quote other lines: so it is the same finding if its message or its row is.
+    """
+    lines = cache(lambda path: dict(enumerate(path.read_bytes().splitlines(), 1)) if path.is_file() else {})
+
+    def marks(finding: Finding, county: Path) -> set[object]:
+        return {finding.message, lines(county / finding.place.file).get(finding.place.line or 0)} - {None}
+
+    earlier = defaultdict(list)
+    for one in known:
+        earlier[one.place.file, one.place.column, one.code, one.severity].append(marks(one, before))
+    brought = []
+    for one in found:
+        own, others = marks(one, after), earlier[one.place.file, one.place.column, one.code, one.severity]
+        if same := next((other for other in others if other & own), None):
+            others.remove(same)
+            if one.is_error and one.place.file in changed:
+                brought.append(replace(one, severity=Severity.WARNING))
+        else:
+            brought.append(one)
+    return brought
