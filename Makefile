@@ -50,10 +50,10 @@ format: ## put the code in the form `make test` asks for
 	.venv/bin/ruff check --fix .
 	.venv/bin/ruff format .
 
-bench: ## measure the build against its yardsticks
+bench: ## measure builds, pushes and pipelines beside Hugo; OPTIONS="--only hugo,pipeline,server --runs 1"
 	@sh scripts/setup.sh system
 	@sh scripts/setup.sh bench
-	$(python) -m tests.bench
+	$(python) -m tests.bench $(OPTIONS)
 
 bench-city: ## build 4,338 villages: time, memory, disk; OPTIONS="--tmpfs --villages 500"
 	@sh scripts/setup.sh system

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import json
-import os
 import shutil
 import sys
 from collections.abc import Sequence
@@ -16,11 +15,12 @@ from tests.bench.county import PAGES_PER_VILLAGE, ROWS_PER_VILLAGE, VILLAGES, wr
 from tests.bench.diffing import diff_figures
 from tests.bench.growth import dask_figures, years_figures
 from tests.bench.history import history_figures, log_figures
-from tests.bench.measure import Run, RunFailed, size_mb
+from tests.bench.measure import RunFailed, size_mb, tell
 from tests.bench.mkdocs_peer import mkdocs_village_s
 from tests.bench.names import ROOT
-from tests.bench.publishing import publish_figures
+from tests.bench.publishing import pipeline_figures, server_figures, upkeep_figures
 from tests.bench.resaved import resaved_figures
+from tests.bench.roads import Pipeline, Server
 from tests.bench.starting import start_figures
 from tests.bench.validating import validating_figures
 
@@ -33,7 +33,9 @@ SIDES = (
     "history",
     "log",
     "validate",
-    "publish",
+    "pipeline",
+    "server",
+    "upkeep",
     "start",
     "bank",
     "resaved",
@@ -52,7 +54,7 @@ def main() -> int:
     villages = FAST_VILLAGES if arguments.fast else arguments.villages
     try:
         county = write_county(folder / "county", villages)
-        measured = _measured(county, output, arguments.only, fast=arguments.fast)
+        measured = _measured(county, output, arguments.only, runs=arguments.runs, fast=arguments.fast)
     except RunFailed as failure:
         print(failure, file=sys.stderr)
         return 1
@@ -60,7 +62,7 @@ def main() -> int:
         _clear(folder)
     totals = {"villages": villages, "pages": villages * PAGES_PER_VILLAGE}
     figures = report.with_ratios(totals | measured, villages * ROWS_PER_VILLAGE)
-    _publish(figures)
+    _publish(figures, arguments.runs)
     return 0
 
 
@@ -69,6 +71,9 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--villages", type=int, default=VILLAGES, help="how many (default %(default)s)")
     parser.add_argument("--fast", action="store_true", help=f"{FAST_VILLAGES} villages")
     parser.add_argument("--only", type=_sides, default=SIDES, help=f"which sides: {','.join(SIDES)}")
+    parser.add_argument(
+        "--runs", type=int, default=RUNS, help="turns of ours, flags and hugo (default %(default)s)"
+    )
     return parser.parse_args()
 
 
@@ -79,7 +84,7 @@ def _sides(text: str) -> tuple[str, ...]:
     return sides
 
 
-def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) -> dict[str, float]:
+def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fast: bool) -> dict[str, float]:
     """Return the figures of the chosen sides, ours and Hugo by turns, the best run of each."""
     figures: dict[str, float] = {}
     shutil.rmtree(output, ignore_errors=True)
@@ -90,13 +95,13 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) ->
     if "hugo" in only:
         bare = hugo.write_site(output / "hugo", county)
         same = hugo.write_site(output / "hugo-same", county, is_same=True)
-    for turn in range(1, RUNS + 1):
+    for turn in range(1, runs + 1):
         if "hugo" in only:
             _keep_best(figures, {"hugo_s": _hugo(bare, output / f"hugo-{turn}", county)})
             _keep_best(figures, {"hugo_same_s": _hugo(same, output / f"hugo-same-{turn}", county)})
         if "ours" in only:
             _keep_best(figures, _ours(county, output / f"ours-{turn}"))
-        if "ours" in only or "flags" in only:
+        if "flags" in only:
             _keep_best(figures, _flags(county, output))
     if "resaved" in only:
         figures |= resaved_figures(county, output / "resaved")
@@ -108,8 +113,12 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, fast: bool) ->
         figures |= history_figures(output / "history")
     if "log" in only:
         figures |= log_figures(county, output / "log")
-    if "publish" in only:
-        figures |= publish_figures(county, output / "publish")
+    if "pipeline" in only:
+        figures |= pipeline_figures(Pipeline(county, output / "pipeline"))
+    if "server" in only or "upkeep" in only:
+        figures |= server_figures(server := Server(county, output / "server"))
+    if "upkeep" in only:
+        figures |= upkeep_figures(server)
     if "start" in only:
         figures |= start_figures(output / "start")
     if "bank" in only:
@@ -131,16 +140,16 @@ def _keep_best(figures: dict[str, float], run: dict[str, float]) -> None:
 
 def _hugo(site: Path, output: Path, county: Path) -> float:
     run = hugo.run_hugo(site, output)
-    _tell(site.name, run, f"{hugo.check_output(output, county)} pages, {size_mb(output):.0f} MB written")
+    tell(site.name, run, f"{hugo.check_output(output, county)} pages, {size_mb(output):.0f} MB written")
     return run.seconds
 
 
 def _ours(county: Path, old: Path) -> dict[str, float]:
     code = ours.code_state()
     full = ours.run_full(county, old)
-    _tell("cunwu build", full, f"{ours.check_output(county)} pages, {len(full.memory)} processes")
+    tell("cunwu build", full, f"{ours.check_output(county)} pages, {len(full.memory)} processes")
     row = ours.run_row(county, old)
-    _tell("cunwu build, one row", row)
+    tell("cunwu build, one row", row)
     figures = {
         "full_s": full.seconds,
         "rss_mb": max(full.rss_mb, row.rss_mb),
@@ -155,15 +164,10 @@ def _ours(county: Path, old: Path) -> dict[str, float]:
 def _flags(county: Path, logs: Path) -> dict[str, float]:
     logs.mkdir(parents=True, exist_ok=True)
     check = ours.run_check(county, logs)
-    _tell("cunwu check", check)
+    tell("cunwu check", check)
     flags = ours.run_flags(county, logs)
-    _tell("cunwu flags", flags)
+    tell("cunwu flags", flags)
     return {"check_s": check.seconds, "flags_s": flags.seconds, "flags_rss_mb": flags.rss_mb}
-
-
-def _tell(what: str, run: Run, note: str = "") -> None:
-    used = f"{run.seconds:7.2f} s  processors {run.cpu_seconds:7.2f} s  {run.rss_mb:4.0f} MB"
-    print(f"{what:<21}{used}  load {os.getloadavg()[0]:.2f}  {note}".rstrip(), file=sys.stderr)
 
 
 def _clear(folder: Path) -> None:
@@ -173,8 +177,8 @@ def _clear(folder: Path) -> None:
         shutil.rmtree(folder / "county" / name, ignore_errors=True)
 
 
-def _publish(figures: dict[str, float]) -> None:
-    print("", report.table(figures, RUNS), "", *report.verdicts(figures), sep="\n")
+def _publish(figures: dict[str, float], runs: int) -> None:
+    print("", report.table(figures, runs), "", *report.verdicts(figures), sep="\n")
     if figures["villages"] < VILLAGES:
         print(f"(The targets are meant for {VILLAGES} villages: with fewer, starting up weighs more.)")
     rounded = {name: round(value, 4) for name, value in figures.items()}

@@ -16,8 +16,9 @@ from tests.bench import ours, report
 from tests.bench.county import PAGES_PER_VILLAGE, write_county
 from tests.bench.measure import Run, RunFailed
 from tests.bench.names import ROOT
-from tests.bench.publishing import publish_figures
+from tests.bench.publishing import server_figures, upkeep_figures
 from tests.bench.report import Target, Topic
+from tests.bench.roads import Server
 
 VILLAGES, COMPARED, FEW = 4338, 296, 30
 TMPFS = Path("/dev/shm")
@@ -32,8 +33,7 @@ TARGETS = (
     Target("row_s", 1.0),
     Target("flags_growth", 1.1),
     Target("flags_rss_mb", 150),
-    Target("push_to_page_s", 4),
-    Target("publication_ratio", 1),
+    Target("push_row_s", 4),
     Target("next_push_ratio", 1.5),
     Target("verify_rss_mb", 150),
     Target("page_kb", 200),
@@ -64,11 +64,10 @@ NOTES = {
     "page_packed_kb": "the same, packed",
 }
 RATIO_NOTES = {
-    "publication_ratio": "first_publication_s ÷ full_s",
     "first_push_ratio": "first_push_s ÷ full_s",
-    "next_push_ratio": "next_push_s ÷ push_to_page_s",
+    "next_push_ratio": "next_push_s ÷ push_row_s",
     "first_push_cpu_ratio": "first_push_cpu_s ÷ cpu_s",
-    "next_push_cpu_ratio": "next_push_cpu_s ÷ push_cpu_s",
+    "next_push_cpu_ratio": "next_push_cpu_s ÷ push_row_cpu_s",
 }
 TOPIC = Topic(report.NOTES | NOTES | RATIO_NOTES, TARGETS)
 
@@ -120,7 +119,8 @@ def main() -> int:
             return 2
         figures = city_figures(place, arguments.villages, arguments.compared, arguments.few)
         if arguments.push:
-            figures |= publish_figures(place / "city" / "county", place / "publish")
+            server = Server(place / "city" / "county", place / "publish")
+            figures |= server_figures(server) | upkeep_figures(server)
             figures |= _ratios(figures)
         _publish(figures, arguments)
     except RunFailed as failure:
@@ -133,11 +133,10 @@ def main() -> int:
 
 def _ratios(figures: dict[str, float]) -> dict[str, float]:
     return {
-        "publication_ratio": figures["first_publication_s"] / figures["full_s"],
         "first_push_ratio": figures["first_push_s"] / figures["full_s"],
-        "next_push_ratio": figures["next_push_s"] / figures["push_to_page_s"],
+        "next_push_ratio": figures["next_push_s"] / figures["push_row_s"],
         "first_push_cpu_ratio": figures["first_push_cpu_s"] / figures["cpu_s"],
-        "next_push_cpu_ratio": figures["next_push_cpu_s"] / figures["push_cpu_s"],
+        "next_push_cpu_ratio": figures["next_push_cpu_s"] / figures["push_row_cpu_s"],
     }
 
 

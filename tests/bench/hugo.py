@@ -1,4 +1,4 @@
-"""The peer that is fast: Hugo, drawing the same rows from the same files, bare or with all that we make."""
+"""The peer that is fast: Hugo, drawing the same rows from the same files, bare or with menus and feeds."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.bench.measure import Run, RunFailed, run_measured
 from tests.bench.tables import require_rows, sources_of, village_files
 
 SITE = Path(__file__).with_name("hugo_site")
-# What it has besides where it makes the same things as `cunwu build`.
+# What it has besides in its full build.
 SAME = Path(__file__).with_name("hugo_same")
 MOUNTS = ("content", "layouts", "static")
 ROOTS = {"content": "assets/public", "content_private": "assets/private"}
@@ -30,7 +30,7 @@ def hugo_program() -> Path:
 def write_site(folder: Path, county: Path, *, is_same: bool = False) -> Path:
     """Write the Hugo site, with the county's two content roots mounted as assets.
 
-    With ``is_same`` it makes what our own site has: menus, feeds, copies of the data, search, a calendar.
+    With ``is_same`` it also makes menus, feeds, copies of the data, search, a calendar.
     """
     shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(SITE, folder)

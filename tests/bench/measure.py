@@ -5,8 +5,9 @@ from __future__ import annotations
 import os
 import resource
 import subprocess
+import sys
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -34,15 +35,21 @@ class Run:
 
 
 def run_measured(
-    command: Sequence[str | Path], log: Path, environment: Mapping[str, str] = MappingProxyType({})
+    command: Sequence[str | Path],
+    log: Path,
+    environment: Mapping[str, str] = MappingProxyType({}),
+    *,
+    until: Callable[[], bool] | None = None,
 ) -> Run:
     """Run ``command`` to its end with its output in ``log``; raise RunFailed when it fails.
 
+    The wall time ends early once ``until`` holds.
     Python keeps what it compiled, as it does wherever a program was installed.
     """
     log.parent.mkdir(parents=True, exist_ok=True)
     os.sync()  # what earlier runs wrote must not be waited for in this one
     memory: dict[int, float] = {}
+    reached = 0.0
     with log.open("wb") as output:
         used, started = children_seconds(), time.perf_counter()
         process = subprocess.Popen(
@@ -55,10 +62,20 @@ def run_measured(
         while process.poll() is None:
             memory.update(_peaks(process.pid))
             _wait_briefly(process)
-        seconds = time.perf_counter() - started
+            if until and not reached and until():
+                reached = time.perf_counter()
+        seconds = (reached or time.perf_counter()) - started
     if process.returncode != 0:
         raise RunFailed(f"{Path(command[0]).name} ended with {process.returncode}:\n{_tail(log)}")
+    if until and not until():
+        raise RunFailed(f"the command ended without its effect:\n{_tail(log)}")
     return Run(seconds, children_seconds() - used, memory)
+
+
+def tell(what: str, run: Run, note: str = "") -> None:
+    """Print a run's figures as soon as it has ended."""
+    used = f"{run.seconds:7.2f} s  processors {run.cpu_seconds:7.2f} s  {run.rss_mb:4.0f} MB"
+    print(f"{what:<21}{used}  load {os.getloadavg()[0]:.2f}  {note}".rstrip(), file=sys.stderr)
 
 
 def size_mb(folder: Path) -> float:

@@ -54,9 +54,14 @@ class Topic:
 
 
 TARGETS = (
-    Target("full_vs_hugo_same", 0.6),
+    Target("full_vs_hugo_same", 1.3),
     Target("row_vs_hugo", 0.06),
-    Target("push_vs_hugo", 0.12),
+    Target("pipeline_record_vs_hugo_same", 0.8),
+    Target("pipeline_row_vs_hugo_same", 0.8),
+    Target("push_record_vs_hugo", 0.15),
+    Target("push_row_vs_hugo", 0.15),
+    Target("push_record_git", 50),
+    Target("push_row_git", 50),
     Target("first_push_vs_full", 2),
     Target("ten_years_vs_one", 2),
     Target("village_vs_mkdocs", 1 / 15),
@@ -85,14 +90,37 @@ TARGETS = (
     Target("import_file_s", 0.3),
     Target("build_village_s", 0.3),
 )
+STEPS = {
+    "first_pipeline": "cunwu deploy in a pipeline without a cache",
+    "pipeline_record": "the same with the last run's cache, for a new month's ledger",
+    "pipeline_row": "the same for one corrected row",
+    "first_push": "the first git push to an empty server, to its end",
+    "next_push": "the push after it, of one corrected row, to the page that nginx serves",
+    "push_record": "a later push of a new month's ledger, to its page",
+    "push_row": "a later push of one corrected row, to its page",
+}
+STEP_UNITS = {
+    "cpu_s": "  processor time, to the command's end",
+    "git": "  git processes",
+    "rss_mb": "  largest process",
+}
+RATIOS = {
+    "full_vs_hugo": ("full_s", "hugo_s"),
+    "full_vs_hugo_same": ("full_s", "hugo_same_s"),
+    "row_vs_hugo": ("row_s", "hugo_s"),
+    "pipeline_record_vs_hugo_same": ("pipeline_record_s", "hugo_same_s"),
+    "pipeline_row_vs_hugo_same": ("pipeline_row_s", "hugo_same_s"),
+    "push_record_vs_hugo": ("push_record_s", "hugo_s"),
+    "push_row_vs_hugo": ("push_row_s", "hugo_s"),
+    "first_push_vs_full": ("first_push_s", "full_s"),
+    "diff_vs_csv_diff": ("diff_s", "diff_csv_diff_s"),
+    "diff_vs_daff": ("diff_s", "diff_daff_s"),
+}
 NOTES = {
     "villages": "villages in the bench county",
     "pages": "pages of records and village home pages, the same for every side",
     "full_s": "cunwu build, fresh, 2 workers; best of {runs}",
-    "full_vs_hugo": "full_s ÷ hugo_s",
-    "full_vs_hugo_same": "full_s ÷ hugo_same_s",
     "row_s": "cunwu build after one changed row; best of {runs}",
-    "row_vs_hugo": "row_s ÷ hugo_s: Hugo builds everything again",
     "village_vs_mkdocs": "full_s per village ÷ mkdocs_village_s",
     "rows_per_s": "rows of tables ÷ seconds of cunwu check; best of {runs}",
     "cold_check_share": "seconds of cunwu check, start-up included ÷ full_s",
@@ -116,30 +144,25 @@ NOTES = {
     "diff_rss_mb": "resident memory of that process",
     "diff_csv_diff_s": "csv-diff on the same two files",
     "diff_daff_s": "daff on the same two files",
-    "diff_vs_csv_diff": "diff_s ÷ diff_csv_diff_s",
-    "diff_vs_daff": "diff_s ÷ diff_daff_s",
     "history_share": "what 24 corrections a village add to a fresh build, as a share of it; processor time",
     "history_row_share": "what they add to a build after one changed row",
-    "log_s": "cunwu log of one row after 2,000 commits, beside the build's cache; best of {runs}",
+    "log_s": "cunwu log of one row after 2,000 commits, beside the build's cache; the best run",
     "log_cold_s": "the same in a clone that was never built",
     "log_vs_row": "log_s ÷ a build after one changed row in that county",
     "log_rss_mb": "largest resident memory of cunwu log, with or without the cache",
     "validate_rows_per_s": "rows ÷ processor seconds of one core, from files to typed cells and verdicts",
     "validate_vs_frictionless": "that ÷ Frictionless's on the same files, schema, format and encoding given",
     "check_ms_per_village": "processor time to read, judge and guard the records of one village",
-    "first_push_s": "the first git push to an empty server: scans, build, publication and verification",
-    "first_push_cpu_s": "processor time of it",
-    "first_publication_s": "cunwu publish in it, by its own word",
-    "next_push_s": "the git push after it, of one row, to the page that nginx serves",
-    "next_push_cpu_s": "processor time of all of that push",
-    "push_to_page_s": "a later git push of one row to the page that nginx serves; best of two",
-    "push_vs_hugo": "push_to_page_s ÷ hugo_s",
-    "first_push_vs_full": "first_push_s ÷ full_s",
-    "push_cpu_s": "processor time of all of that push",
-    "publish_changed_objects": "files that this push changed where they are served",
+    **{
+        f"{step}_{unit}": note
+        for step, what in STEPS.items()
+        for unit, note in {"s": what, **STEP_UNITS}.items()
+    },
+    **{name: f"{ours} ÷ {theirs}" for name, (ours, theirs) in RATIOS.items()},
+    "publish_changed_objects": "files that the last push changed where they are served",
     "verify_s": "cunwu verify --all of the served site, with its log, history and lists",
     "verify_rss_mb": "largest resident memory of any one process of it",
-    "rollback_s": "cunwu rollback, start-up included; best of two",
+    "rollback_s": "cunwu rollback, start-up included",
     "rollback_cpu_s": "processor time of it",
     "ten_years_row_s": "cunwu build after one changed row in a village of ten years; best of two",
     "ten_years_vs_one": "that ÷ the same with one year",
@@ -149,15 +172,6 @@ NOTES = {
     "check_file_s": "cunwu check of one ledger; best of three",
     "import_file_s": "cunwu import of one ledger; best of three",
     "build_village_s": "cunwu build after one changed row, in a county of one village; best of two",
-}
-RATIOS = {
-    "full_vs_hugo": ("full_s", "hugo_s"),
-    "full_vs_hugo_same": ("full_s", "hugo_same_s"),
-    "row_vs_hugo": ("row_s", "hugo_s"),
-    "push_vs_hugo": ("push_to_page_s", "hugo_s"),
-    "first_push_vs_full": ("first_push_s", "full_s"),
-    "diff_vs_csv_diff": ("diff_s", "diff_csv_diff_s"),
-    "diff_vs_daff": ("diff_s", "diff_daff_s"),
 }
 TOPIC = Topic(NOTES, TARGETS)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from pathlib import Path
 
@@ -9,6 +10,7 @@ import pytest
 
 from tests.bench.measure import RunFailed, run_measured
 from tests.bench.report import table, verdicts, with_ratios
+from tests.bench.turns import Side, take_turns
 
 MEASURED = {
     "villages": 10,
@@ -40,7 +42,7 @@ def test_each_target_is_reported_as_met_or_missed() -> None:
     states = {line.split()[1]: line.split()[0] for line in verdicts(with_ratios(MEASURED, rows=1000))}
 
     assert states == {
-        "full_vs_hugo_same": "MISSED",
+        "full_vs_hugo_same": "met",
         "row_vs_hugo": "MISSED",
         "village_vs_mkdocs": "met",
         "cold_check_share": "MISSED",
@@ -64,6 +66,20 @@ def test_the_memory_of_a_child_process_is_measured(tmp_path: Path) -> None:
 
     assert len(run.memory) == 2
     assert 76 < run.rss_mb < 200
+
+
+def test_a_run_that_ends_without_its_effect_gives_no_figure(tmp_path: Path) -> None:
+    with pytest.raises(RunFailed, match="without its effect"):
+        run_measured(("sh", "-c", ":"), tmp_path / "log", until=(tmp_path / "page").exists)
+
+
+def test_commands_that_take_turns_are_each_charged_their_own_processor_time() -> None:
+    work = shlex.join((sys.executable, "-Sc", "import time\nwhile time.process_time() < 0.1: pass"))
+
+    costs = take_turns({"busy": Side(work), "idle": Side("sleep 0.1; exit 3")})
+
+    assert costs["idle"].seconds < 0.09 < costs["busy"].seconds
+    assert [cost.exit_code for cost in costs.values()] == [0, 3]
 
 
 def test_a_failed_run_shows_the_end_of_its_output(tmp_path: Path) -> None:

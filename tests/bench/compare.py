@@ -1,0 +1,146 @@
+"""Compares this checkout with another commit in processor time, both running in alternating slices."""
+
+from __future__ import annotations
+
+import argparse
+import shlex
+import shutil
+import sys
+import sysconfig
+import tempfile
+import time
+import venv
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from generator._internal.system.file_stats import RACY_NS
+from tests.bench.county import refresh_index, write_county
+from tests.bench.measure import RunFailed
+from tests.bench.names import ROOT
+from tests.bench.roads import Pipeline, Road, Server, run
+from tests.bench.tables import village_files
+from tests.bench.turns import Side, take_turns
+
+
+class Row(NamedTuple):
+    """One step's processor seconds and git processes: the other commit's first, then this checkout's."""
+
+    name: str
+    seconds: Sequence[float]
+    git_processes: Sequence[int] = ()
+
+    def line(self) -> str:
+        """Return the row as it is printed."""
+        old, new = self.seconds
+        counts = " → ".join(map(str, self.git_processes))
+        return f"{self.name:<40}{old:8.2f}{new:8.2f}{new / old:8.2f}  {counts}".rstrip()
+
+
+def _build_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
+    commands = {}
+    for folder, python in pythons.items():
+        root = shutil.copytree(county, folder / "county")
+        for name in ("content", "content_private"):
+            refresh_index(root / name)
+        commands[folder / "build.log"] = [python, "-I", "-m", "generator.cli", "build", f"--root={root}"]
+    time.sleep(RACY_NS / 1e9)
+    yield Row("fresh build", _seconds(commands))
+
+
+def _server_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
+    count = len(village_files(county))
+    roads = [
+        Server(county, folder / "server", late=count, python=python) for folder, python in pythons.items()
+    ]
+    yield _publish("server: first push", roads)
+    for road in roads:
+        road.correct()
+    yield _publish("server: a changed row", roads)
+    for road in roads:
+        road.hand_in()
+    yield (one := _publish("server: a new record", roads))
+    for road in roads:
+        road.hand_in(count - 1)
+    yield (many := _publish(f"server: new records of {count - 1} villages", roads))
+    further = [(more - less) / (count - 2) for more, less in zip(many.seconds, one.seconds, strict=True)]
+    yield Row("server: a further village in one push", further)
+
+
+def _pipeline_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
+    roads = [Pipeline(county, folder / "pipeline", python=python) for folder, python in pythons.items()]
+    yield _publish("pipeline: first run", roads)
+    for road in roads:
+        road.hand_in()
+    yield _publish("pipeline: a new record", roads)
+    for road in roads:
+        road.correct()
+    yield _publish("pipeline: a changed row", roads)
+
+
+PARTS = {"build": _build_rows, "server": _server_rows, "pipeline": _pipeline_rows}
+
+
+def _publish(name: str, roads: Sequence[Road]) -> Row:
+    seconds = _seconds({road.log: road.prepare() for road in roads})
+    for road in roads:
+        road.require_published()
+    return Row(name, seconds, [road.git_processes() for road in roads])
+
+
+def _seconds(commands: Mapping[Path, Sequence[str]]) -> list[float]:
+    """Return the processor time of each command; its key is the file for its output."""
+    costs = take_turns(
+        {
+            str(log): Side(f"{shlex.join(words)} >{shlex.quote(str(log))} 2>&1")
+            for log, words in commands.items()
+        }
+    )
+    for log, cost in costs.items():
+        if cost.exit_code:
+            raise RunFailed(f"{log}:\n{Path(log).read_text(encoding='utf-8')[-2000:]}")
+    return [cost.seconds for cost in costs.values()]
+
+
+def _python_for(source: Path, folder: Path) -> str:
+    """Return a Python with our libraries and the program in ``source``: hooks name their interpreter."""
+    venv.create(folder, symlinks=True)
+    (packages,) = folder.glob("lib/*/site-packages")
+    (packages / "bench.pth").write_text(f"{source}\n{sysconfig.get_path('purelib')}\n", encoding="utf-8")
+    run(sys.executable, "-m", "compileall", "-q", source / "generator")
+    return str(folder / "bin/python")
+
+
+def _compare(commit: str, villages: int, parts: Sequence[str], folder: Path) -> Iterator[Row]:
+    run("git", "-C", ROOT, "archive", "--prefix=source/", "--output", folder / "source.tar", commit)
+    run("tar", "-xf", folder / "source.tar", "-C", folder)
+    sources = {folder / "old": folder / "source", folder / "new": ROOT}
+    pythons = {side: _python_for(source, side / "venv") for side, source in sources.items()}
+    county = write_county(folder / "county", villages)
+    for part in parts:
+        yield from PARTS[part](county, pythons)
+
+
+def main() -> int:
+    """Print a line for each step as it ends; return 1 if one failed."""
+    parser = argparse.ArgumentParser(prog="python -m tests.bench.compare", description=__doc__)
+    parser.add_argument("commit")
+    parser.add_argument("--villages", type=int, default=12, help="at least 3 (default %(default)s)")
+    parser.add_argument("--only", default=",".join(PARTS), help="which parts (default %(default)s)")
+    arguments = parser.parse_args()
+    parts = arguments.only.split(",")
+    if arguments.villages < 3 or not set(parts) <= PARTS.keys():
+        parser.error(f"take at least 3 villages, and parts from {','.join(PARTS)}")
+    print(f"{'processor seconds':<40}{arguments.commit:>8.8}{'here':>8}{'ratio':>8}  git processes")
+    with tempfile.TemporaryDirectory(prefix="cunwu-compare-") as folder:
+        try:
+            for row in _compare(arguments.commit, arguments.villages, parts, Path(folder)):
+                print(row.line(), flush=True)
+        except RunFailed as failure:
+            print(failure, file=sys.stderr)
+            return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

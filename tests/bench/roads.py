@@ -1,0 +1,191 @@
+"""The two roads from a clerk's commit to the page: a server's hooks, and a code host's pipeline.
+
+A road prepares each step and returns its command. The caller times that, alone or against another commit.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import time
+from abc import ABC, abstractmethod
+from pathlib import Path
+
+from generator._internal.system.file_stats import RACY_NS
+from tests.bench.county import refresh_index
+from tests.bench.ledgers import MONTHS
+from tests.bench.measure import RunFailed
+from tests.bench.ours import CHANGED, SUMMARY, WRITTEN
+from tests.bench.tables import village_files
+
+_NEWEST = f"finance/{MONTHS[-1]}.csv"
+_REGISTER = "publications.csv"
+_LISTS = "private/content_private"
+_IGNORED = "/site/\n/site-audit/\n/build/\n/content_private/\n/.bench-county.json\n"
+_GIT_SETTINGS = (
+    *(f"GIT_{role}_NAME=bench" for role in ("AUTHOR", "COMMITTER")),
+    *(f"GIT_{role}_EMAIL=bench@example.invalid" for role in ("AUTHOR", "COMMITTER")),
+    f"GIT_CONFIG_GLOBAL={os.devnull}",
+    "GIT_CONFIG_NOSYSTEM=1",
+)
+
+
+class Road(ABC):
+    """A clerk's clone of ``county`` in ``folder``; ``late`` villages have yet to hand in their last month.
+
+    ``marks`` has, for each page that a commit changed, words that the page must now show.
+    """
+
+    def __init__(self, county: Path, folder: Path, *, late: int = 1, python: str = sys.executable) -> None:
+        self.county, self.folder, self.program = county, folder, (python, "-P", "-m", "generator.cli")
+        self.clone, self.origin, self.target = folder / "clone", folder / "county.git", folder / "www"
+        self.log, self._trace = folder / "step.log", folder / "git.trace"
+        self.marks = {"/": "</html>"}
+        self._villages = [file.parent.relative_to(county) for file in village_files(county)]
+        self._late, self._commits = self._villages[-late:], 0
+        shutil.rmtree(folder, ignore_errors=True)
+        self._write_clone()
+        self._install()
+
+    @abstractmethod
+    def _install(self) -> None:
+        """Make the repository that the clerk pushes to, and put the lists where this road finds them."""
+
+    @abstractmethod
+    def prepare(self) -> list[str]:
+        """Return the command that publishes the clerk's commits."""
+
+    def correct(self) -> None:
+        """Commit other words for one row of a published ledger."""
+        self._commit_ledgers(self._villages[-1:], CHANGED)
+
+    def hand_in(self, count: int = 1) -> None:
+        """Commit the last month's ledger, with its line in the register, for ``count`` late villages."""
+        villages = [self._late.pop() for _ in range(count)]
+        for village in villages:
+            for name in (_NEWEST, _REGISTER):
+                shutil.copyfile(self.county / village / name, self.clone / village / name)
+        self._commit_ledgers(villages, _NEWEST)
+
+    def require_published(self) -> None:
+        """Raise RunFailed unless the pages show the last commit: a push succeeds even where they do not."""
+        for address, mark in self.marks.items():
+            page = self.target / f"current{address}index.html"
+            if not page.is_file() or mark not in page.read_text(encoding="utf-8"):
+                raise RunFailed(
+                    f"{address} is not published:\n{self.log.read_text(encoding='utf-8')[-2000:]}"
+                )
+
+    def git_processes(self) -> int:
+        """Return how many git processes the last command ran."""
+        return self._trace.read_bytes().count(b"trace: built-in: git ")
+
+    def _traced(self, *words: str | Path) -> list[str]:
+        self._trace.write_bytes(b"")
+        return _isolated(f"GIT_TRACE={self._trace}", *words)
+
+    def _write_clone(self) -> None:
+        shutil.copytree(
+            self.county, self.clone, ignore=shutil.ignore_patterns(".git", "content_private", *WRITTEN)
+        )
+        _replace_line(
+            self.clone / "site_config/county.yaml", '"private_content":', f"private_content: ../{_LISTS}\n"
+        )
+        for village in self._late:
+            (self.clone / village / _NEWEST).unlink()
+            _replace_line(self.clone / village / _REGISTER, f"财务收支,{MONTHS[-1]},", "")
+        (self.clone / ".gitignore").write_text(_IGNORED, encoding="utf-8")
+        _make_repository(self.clone)
+
+    def _commit_ledgers(self, villages: list[Path], name: str) -> None:
+        run("git", "-C", self.clone, "pull", "--ff-only", self.origin, "main")
+        self._commits += 1
+        mark = f"（推送{self._commits}）"
+        for village in villages:
+            _mark_row(self.clone / village / name, mark)
+        self.marks = {f"/{village.name}/{name.removesuffix('.csv')}/": mark for village in villages}
+        _commit(self.clone)
+
+
+class Server(Road):
+    """A server that ``cunwu install-server`` set up, without a desk; the command is the clerk's push."""
+
+    @property
+    def work(self) -> Path:
+        """Return the clone in which the server builds."""
+        return self.folder / "county-work" / "county"
+
+    def _install(self) -> None:
+        lists = self.work.parent / _LISTS
+        shutil.copytree(self.county / "content_private", lists)
+        refresh_index(lists)
+        run(*self.program, "install-server", self.origin, self.target, "--no-rules", "--no-night")
+
+    def prepare(self) -> list[str]:
+        return self._traced("git", "-C", self.clone, "push", self.origin, "main")
+
+
+class Pipeline(Road):
+    """GitHub's publishing job: a fresh clone, the last run's cache, no lists yet, and an empty target."""
+
+    def _install(self) -> None:
+        lists = self.folder / _LISTS
+        shutil.copytree(self.county / "content_private", lists, ignore=shutil.ignore_patterns(".git"))
+        _make_repository(lists.parent)
+        run("git", "init", "--bare", "--initial-branch=main", self.origin)
+
+    def prepare(self) -> list[str]:
+        runner, former = self.folder / "runner", self.folder / "former-runner"
+        run("git", "-C", self.clone, "push", self.origin, "main")
+        if runner.exists():
+            runner.rename(former)
+        run("git", "clone", self.origin, runner / "county")
+        # Copied, not moved: a restored file has its old time, but another inode.
+        for cached in ("county/site", "county/build/state") if former.exists() else ():
+            shutil.copytree(former / cached, runner / cached)
+        for folder in (former, self.target):
+            shutil.rmtree(folder, ignore_errors=True)
+        # A real job installs the program meanwhile, and a build caches nothing about brand-new files.
+        time.sleep(RACY_NS / 1e9)
+        job = ("CI=true", "CUNWU_STAGED=1", "CUNWU_FORMAT=github", f"CUNWU_PRIVATE={self.folder / 'private'}")
+        return self._traced(*job, *self.program, "deploy", "--root", runner / "county", self.target)
+
+
+def run(*command: str | Path) -> None:
+    """Run a command that is not measured; raises RunFailed."""
+    done = subprocess.run(_isolated(*command), capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise RunFailed((done.stdout + done.stderr)[-2000:])
+
+
+def _isolated(*words: str | Path) -> list[str]:
+    """Return a command that no setting of the caller's git, Python or CI reaches."""
+    unset = (f"-u{name}" for name in os.environ if name.startswith(("GIT", "CUNWU", "CI", "PYTHON")))
+    return ["env", *unset, *_GIT_SETTINGS, *map(str, words)]
+
+
+def _make_repository(folder: Path) -> None:
+    run("git", "init", "--initial-branch=main", folder)
+    run("git", "-C", folder, "config", "gc.auto", "0")
+    _commit(folder)
+    run("git", "-C", folder, "repack", "-ad")
+
+
+def _commit(folder: Path) -> None:
+    run("git", "-C", folder, "add", "--all")
+    run("git", "-C", folder, "commit", "--message", "bench county")
+
+
+def _replace_line(path: Path, start: str, line: str) -> None:
+    text = re.sub(rf"(?m)^{re.escape(start)}.*\n", line, path.read_text(encoding="utf-8"))
+    path.write_text(text, encoding="utf-8")
+
+
+def _mark_row(path: Path, mark: str) -> None:
+    rows = [line.split(",") for line in path.read_text(encoding="utf-8").split("\n")]
+    cells = rows[len(rows) // 2]
+    cells[SUMMARY] = cells[SUMMARY].partition("（推送")[0] + mark
+    path.write_text("\n".join(map(",".join, rows)), encoding="utf-8", newline="")
