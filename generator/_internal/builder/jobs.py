@@ -13,6 +13,7 @@ from generator._internal.history.history_cache import PackedHistory
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
+from generator._internal.model.shown_records import UNREACHED
 from generator._internal.model.village import NO_SUPERIORS, Superiors, Township, Village
 from generator._internal.site.village.related_villages import VillageLink
 
@@ -40,7 +41,8 @@ class BuildContext:
     @property
     def inputs_digest(self) -> str:
         """Return what every village's pages depend on besides its own files and ``as_of``."""
-        return f"{self.setup} {self.today}" if self.today else self.setup
+        setup = f"{self.setup} {UNREACHED}" if self.config.are_lists_unreached else self.setup
+        return f"{setup} {self.today}" if self.today else setup
 
     @property
     def templates(self) -> Path:

@@ -21,6 +21,7 @@ from generator._internal.messages.languages import Language
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
+from generator._internal.model.shown_records import UNREACHED_NOTE
 
 
 @frozen
@@ -99,6 +100,11 @@ class CountyConfig:
         for category, title in self.settings.categories.items():
             groups.append((title, [i for i in listed if i.category == category and i.name not in chosen]))
         return [(title, members) for title, members in groups if members]
+
+    @property
+    def are_lists_unreached(self) -> bool:
+        """Return whether the last publication from this clone could not reach the lists' repository."""
+        return (self.root / UNREACHED_NOTE).is_file()
 
     def display_path(self, path: Path) -> str:
         """Return the display path that findings use: relative to the root or a content root's parent."""

@@ -36,6 +36,10 @@ WHOLE = "whole"
 NEWLY = "newly"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.
 WAITS = "waits"
+# The aspect of a village that lacks lists or receipts only because their repository could not be reached.
+UNREACHED = "unreached"
+# Below a county's root: while this file exists, the last publication could not reach that repository.
+UNREACHED_NOTE = "build/lists-unreached"
 # Digests are written in letters: a run of digits could look like somebody's number.
 _LETTERS = str.maketrans("0123456789", "ghijklmnop")
 _DIGEST_BYTES = 7

@@ -25,6 +25,7 @@ PIPELINES: Mapping[str, Mapping[str, str]] = {
         "check.sh": "ci/check.sh",
         "install.sh": "ci/install.sh",
         "publish.sh": "ci/publish.sh",
+        "served.sh": "ci/served.sh",
         "gitattributes": ".gitattributes",
     },
     "github": {"github.yml": ".github/workflows/cunwu.yml"},

@@ -26,6 +26,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log
+from generator._internal.model.shown_records import UNREACHED_NOTE
 from generator._internal.publish.log_file import commit_lines, push_lines, require_own_commits
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
@@ -148,6 +149,7 @@ class _Deployment:
         self.job, self.verbs, self.console = job, verbs, console
         self.outcome, self.exit_code = Outcome.STARTED, 0
         self._owes_audit_site = False
+        self._lists_problem = ""
 
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises _StepError only while the site is as it was."""
@@ -173,8 +175,13 @@ class _Deployment:
         with self.noting(Outcome.UNVERIFIED), self.step(advice):
             if examined or self._verify_served(advice):
                 clone.note_examined(job.day)
-            if manifest_in(current_release(job.target)).named(KEPT):
+            if self._lists_problem:
+                self.note(Outcome.KEPT, self._lists_problem)
+            elif manifest_in(current_release(job.target)).named(KEPT):
                 self.note(Outcome.KEPT, _("有的网页还是以前的样子，见上面：请改好再推送"))
+        # A code host would not deploy after a failure; there ci/served.sh fails for the note.
+        if self._lists_problem and not job.is_staged:
+            self._fail()
         if job.is_pipeline:
             self._withhold_lists()
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
@@ -228,17 +235,29 @@ class _Deployment:
 
     def _fetch_lists(self) -> None:
         job, lists = self.job, named_lists_folder(self.job.root)
+        note = job.root / UNREACHED_NOTE
+        note.unlink(missing_ok=True)
         if lists is None:
             return
-        with self.step(_("取不到名单的仓库，或它的历史接不上"), title=_("名单") if job.lists_address else ""):
-            for notice in fetch_lists(
-                job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
-            ):
-                self.console.warn(notice)
+        try:
+            with self.step("", title=_("名单") if job.lists_address else ""):
+                for notice in fetch_lists(
+                    job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
+                ):
+                    self.console.warn(notice)
+        except _StepError:
+            # Expired lists must come down all the same.
+            self._lists_problem = _(
+                "取不到名单的仓库：可能是 CUNWU_PRIVATE 里的令牌过期了，请换一个再运行；"
+                "也可能是连不上，或它的历史接不上"
+            )
+            self.console.warn(self._lists_problem)
+            note.parent.mkdir(exist_ok=True)
+            note.write_text(f"{self._lists_problem}\n", "utf-8")
 
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
-        if not job.lists_address:
+        if not job.lists_address or self._lists_problem:
             return
         with self.step(_("没有取到票据，见上面")):
             refs = try_git(
@@ -338,7 +357,9 @@ class _Deployment:
         with self.step(_("公开日志没有登记进仓库"), title=_("登记")):
             commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"))
         failure = (
-            _("公开日志没有推送回主分支。主分支有保护的，照流水线文件开头写的给它推送的权限，再运行一次")
+            _(
+                "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照流水线文件开头写的给它推送的权限，再运行一次"
+            )
             if job.is_staged
             else _("公开日志没有推送回去；请管理员在 {folder} 里推送").format(folder=job.root)
         )

@@ -31,6 +31,7 @@ from generator._internal.history.corrections.shown_corrections import with_shown
 from generator._internal.history.kept_commits import until_shown
 from generator._internal.history.timeline import NO_TIMELINE, Timeline, VillageHistory
 from generator._internal.history.unfinished_tables import unfinished_tables
+from generator._internal.history.unreached_lists import marked_if_lacking
 from generator._internal.messages.translate import current_language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES, DisclosureItem
@@ -309,6 +310,9 @@ def load_village(
         checked_village = replace(checked_village, obligations=obligations)
     loaded = village_data(checked_village, config, versions, stored, corrections, timeline)
     fingerprint = describe(loaded) if describe is not None else None
+    if fingerprint is not None and config.are_lists_unreached:
+        lacks_masks = any(one.is_forgotten and one.item.names_after == "mask" for one in package.resources)
+        fingerprint = marked_if_lacking(fingerprint, timeline.logged, lacks_masks=lacks_masks)
     combined = with_shown(corrections, timeline.logged, checked_village, config, fingerprint)
     if combined.entries != corrections.entries:
         loaded = replace(loaded, corrections=_for_readers(combined, loaded.checked_village.package, config))

@@ -42,6 +42,7 @@ from generator._internal.history.corrections.followers import line_of
 from generator._internal.history.corrections.register_aspects import declared_in, lost_declarations
 from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator._internal.history.public_versions import REGISTER_FILE, VILLAGE_FILE, PublicVersion, record_of
+from generator._internal.history.unreached_lists import without_outages
 from generator._internal.model.item import TableSchema
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.model.resource import WORDS, Package, Resource
@@ -95,7 +96,7 @@ def with_shown(
         lines.append(_next_line(lines, now, checked_village.as_of))
     corrections = _VillageCorrections(history, checked_village.package, config, logged)
     state: dict[str, str] = {}
-    for line in lines:
+    for line in without_outages(lines):
         corrections.follow_names(state, line)
         # Older program versions logged no aspects: the first line that has them is the baseline.
         if state.get(VILLAGE) and line.shown:

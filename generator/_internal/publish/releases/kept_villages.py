@@ -21,7 +21,15 @@ from generator._internal.model.manifest import UNBUILT, Manifest
 from generator._internal.model.publication_log import record_changes
 from generator._internal.model.resource import WORDS
 from generator._internal.model.shown_records import NAME as SHOWN
-from generator._internal.model.shown_records import WAITS, ShownState, ShownVillage, read_aspects, read_shown
+from generator._internal.model.shown_records import (
+    UNREACHED,
+    VILLAGE,
+    WAITS,
+    ShownState,
+    ShownVillage,
+    read_aspects,
+    read_shown,
+)
 from generator._internal.publish.releases.rollback_hold import folder_of
 from generator._internal.publish.releases.stage_release import manifest_in, names_in
 from generator._internal.records.find_files import County
@@ -40,6 +48,7 @@ class KeepReason(Enum):
     RECORDS = "records"
     UNBUILT = "unbuilt"
     ROLLBACK = "rollback"
+    UNREACHED = "unreached"
 
 
 @frozen
@@ -135,6 +144,15 @@ class SiteChange:
                 yield KeptVillage(slug, folder, KeepReason.GONE)
             elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
                 yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
+
+    def unreached(self) -> Iterator[KeptVillage]:
+        """Yield each village that was built without lists or receipts which their repository may hold."""
+        if not self.config.are_lists_unreached:
+            return
+        for folder, slug in self.slugs.items():
+            village = _read_page_states(self.site, slug)
+            if village is not None and UNREACHED in read_aspects(village.records[VILLAGE]):
+                yield KeptVillage(slug, folder, KeepReason.UNREACHED)
 
     def newly_held(self, parts: Iterable[str]) -> Iterator[str]:
         """Yield the records that are served whole and that an error holds back in the built ``parts``."""

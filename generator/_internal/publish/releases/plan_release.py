@@ -12,10 +12,13 @@ from datetime import date
 from pathlib import Path
 
 from generator._internal.history.public_versions import is_record, record_of
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import LogKind
+from generator._internal.model.shown_records import UNREACHED, UNSEALED, ShownState, read_aspects, shown_after
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage, SiteChange
@@ -30,7 +33,7 @@ from generator._internal.publish.releases.village_trees import TREES, link_tree,
 from generator._internal.publish.remove_expired_lists import remove_expired_lists
 from generator._internal.records.record_path import in_other_folder
 from generator._internal.records.standing_files import path_on_disk
-from generator._internal.records.stored_files import record_key
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX, record_key
 
 _ASSETS = "assets/"
 
@@ -83,13 +86,17 @@ def plan_release(
     """Return what to publish on ``day``; the villages ``dropped`` may lose pages.
 
     Kept pages lose their expired lists. Nothing from before a purge is kept: it may hold the erased value.
+    Raises SetupError where no pages are here to keep, and lists or receipts would be lost without need.
     """
     line = log_line_number(change.served) if change.served is not None else 0
     is_rollback = 0 < line <= len(log.entries) and log.entries[line - 1].kind == LogKind.ROLLBACK
     was_held = set(change.slugs if is_rollback else change.former.named(HELD))
     may_keep = line > log.last_purge
     held = still_held(change.config, target, was_held) if was_held and keeps_rollback and may_keep else set()
-    wanted = {village.slug: village for village in change.losses()}
+    unreached = list(change.unreached())
+    if unreached and change.served is None and _may_stay(log, change.records, registers, day):
+        raise SetupError(_("现在发布，网站就少了名单或票据。没有名单要撤下，所以等取得到名单的仓库再发布"))
+    wanted = {village.slug: village for village in (*unreached, *change.losses())}
     for folder in sorted(held & change.slugs.keys()):
         wanted[change.slugs[folder]] = KeptVillage(change.slugs[folder], folder, KeepReason.ROLLBACK)
     kept: list[KeptVillage] = []
@@ -135,6 +142,24 @@ def plan_release(
         carried.union(kept_roots),
         notice,
     )
+
+
+def _may_stay(log: LogFile, records: Collection[str], registers: PublicationRegisters, day: date) -> bool:
+    """Return whether the logged site, which a code host serves, is whole and has nothing that must go."""
+    if log.entries and log.last_purge == len(log.entries):
+        return False
+    for folder, shown in shown_after(entry.shown for entry in log.entries).items():
+        spans = registers.spans(registers.slug_at(folder), day)
+        running = {
+            f"{item}/{stem}{COMMITMENT_SUFFIX}" for (item, stem), span in spans.items() if day <= span[1]
+        }
+        for record, text in shown.items():
+            aspects = read_aspects(text)
+            has_names = record.endswith(COMMITMENT_SUFFIX) and aspects.get("state") in (None, ShownState.CUT)
+            is_wanted = record in running and (UNSEALED in aspects or f"{folder}/{record}" in records)
+            if UNREACHED in aspects or (has_names and not is_wanted):
+                return False
+    return True
 
 
 def _kept_metadata(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:

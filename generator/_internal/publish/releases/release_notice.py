@@ -32,9 +32,9 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
         )
     if any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in broken):
         yield _("县的门户（各村的链接、搜索、订阅、下载）也保持上一次的样子")
-    if broken:
+    if faulty := [village for village in broken if village.reason is not KeepReason.UNREACHED]:
         advice = _("请改好再推送。确实要撤下的，由管理员运行 cunwu publish {target} --drop {slug} --push")
-        yield advice.format(target=target, slug=broken[0].slug)
+        yield advice.format(target=target, slug=faulty[0].slug)
     for village in notice.lost:
         if village.reason is not KeepReason.ROLLBACK:
             message = _("{slug} 有公开过的网页撤下了（写了 --drop，或清除个人信息以后不能留旧网页）：{why}")
@@ -82,6 +82,8 @@ def _why(village: KeptVillage) -> str:
         return _("仓库里没有这个网址名（slug）的村了")
     if village.reason is KeepReason.TAKEN:
         return _("另一个村的 village.yaml 写了这个网址名（slug）")
+    if village.reason is KeepReason.UNREACHED:
+        return _("取不到它的名单或票据")
     if village.reason is KeepReason.UNBUILT:
         return _("这个村没有生成，原因见生成时的提示")
     return _("公开过的 {paths} 生成不出网页了，原因请运行 cunwu check").format(paths=_listed(village.records))

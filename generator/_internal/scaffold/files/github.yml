@@ -4,6 +4,7 @@
 # 仓库密钥，能推送任何一个分支的人都读得到。CUNWU_PRIVATE 写名单的仓库地址（带只读令牌），CUNWU_KEY 写给公开日志签名的私钥。
 # 主分支有保护的，流水线自带的令牌推送不了公开日志，网站就不会上线。另做一对 SSH 密钥：公钥加进 Settings → Deploy keys
 # （选 Allow write access），私钥写进 CUNWU_DEPLOY_KEY；保护用 Settings → Rules → Rulesets，Bypass list 里加 Deploy keys。
+# 令牌会过期：请记下日子，到期前换新的。CUNWU_PRIVATE 的过期了，运行会报错，期满的名单照样撤下。
 # 公开的仓库 60 天没有动静，GitHub 会停掉每夜的运行，期满的名单就不下线：到 Actions 里重新启用。
 name: 村务公开
 on:
@@ -68,9 +69,10 @@ jobs:
     name: 发布
     if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: write
+      actions: write # 网站没有换上时，再运行一次
       pages: write
       id-token: write
     environment:
@@ -136,6 +138,22 @@ jobs:
           retention-days: 1 # 里面有正在公示的名单
       - id: deploy
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
+      - name: 核对上线的网站
+        env:
+          ADDRESS: ${{ steps.deploy.outputs.page_url }}
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          code=0
+          sh ci/served.sh "$ADDRESS" || code=$?
+          # 同一个提交第二次上线，GitHub 可能不换网站。登记日志的提交是新的：从它再运行一次。
+          if [ $code -eq 3 ] && [ "$(git rev-parse HEAD)" != "$GITHUB_SHA" ]; then
+            gh workflow run "$GITHUB_WORKFLOW" --ref main
+            echo "::warning::网站还没有换上，已经自动再运行一次"
+          elif [ $code -eq 2 ]; then
+            echo "::warning::读不到网站，没有核对"
+          else
+            exit $code
+          fi
   pushed:
     name: 这次推送有没有带来错误
     needs: publish

@@ -7,6 +7,8 @@
 #   CUNWU_KEY      类型 File：给公开日志签名的 SSH 私钥，不签名的不写。它有好几行，选不了 Masked，选 Visible
 #   CUNWU_COMMENT  另一个项目访问令牌（api，角色只给 Reporter），只选 Masked：读出合并请求是谁提的，写它的评论，查看每夜的运行。
 #                  能推送分支的人读得到它；没有它，写了 people.yaml 的县就不能放行合并请求
+# 令牌会过期，默认最多一年：请记下日子，到期前换新的。CUNWU_PRIVATE 的过期了，运行会报错，期满的名单照样撤下；
+# CUNWU_TOKEN 的过期了，网站就不再更新，期满的名单也撤不下。GitLab.com 的免费版没有项目访问令牌，用个人访问令牌。
 image: python:3.12-bookworm
 stages: [check, publish]
 workflow:
@@ -93,9 +95,21 @@ pages:
       size=$(du -sm public | cut -f 1); [ "$size" -lt 90 ] ||
       echo "网站有 $size MB：GitLab 默认最多收 100 MB，请管理员放宽，或改用自己的服务器"
   artifacts:
-    paths: [public]
+    paths: [public, build/lists-unreached] # 后一个只在取不到名单时才有
     access: developer # 里面有正在公示的名单：只给开发者看，一天后删去；网站照常公开
     expire_in: 1 day
+核对上线的网站:
+  stage: .post
+  timeout: 20 minutes
+  before_script: []
+  cache: []
+  dependencies: [pages]
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  allow_failure:
+    exit_codes: 2
+  script:
+    - sh ci/served.sh "$CI_PAGES_URL" || exit $?
 这次推送有没有带来错误:
   stage: .post
   timeout: 20 minutes

@@ -1,0 +1,61 @@
+"""What pages lack while the lists' repository cannot be reached: it is logged, but corrects nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from generator._internal.history.logged_lines import LoggedLine, is_held_back, logged_lines
+from generator._internal.model.shown_records import (
+    UNREACHED,
+    UNSEALED,
+    VILLAGE,
+    ShownState,
+    ShownVillage,
+    aspects_text,
+    read_aspects,
+)
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+
+
+def marked_if_lacking(now: ShownVillage, logged: str, *, lacks_masks: bool) -> ShownVillage:
+    """Return what a village shows without the repository, marked if that is less than it would with it.
+
+    ``logged`` is its part of the log. No aspect tells whether a closed list ``lacks_masks``.
+    """
+    before = {
+        name: text for line in without_outages(logged_lines(logged)) for name, text in line.shown.items()
+    }
+    records = dict.fromkeys(before, "") | dict(now.records)
+    if lacks_masks or any(
+        _if_reached(name, before.get(name, ""), text) != text for name, text in records.items()
+    ):
+        return replace(now, records={**now.records, VILLAGE: f"{now.records[VILLAGE]},{UNREACHED}=yes"})
+    return now
+
+
+def without_outages(lines: Sequence[LoggedLine]) -> Iterator[LoggedLine]:
+    """Yield a village's ``lines`` with each loss put off until the repository is reached and confirms it."""
+    state: dict[str, str] = {}
+    put_off: dict[str, str] = {}
+    for line in lines:
+        shown = logged = put_off | line.shown
+        if UNREACHED in read_aspects(line.shown.get(VILLAGE, state.get(VILLAGE, ""))):
+            shown = {name: _if_reached(name, state.get(name, ""), text) for name, text in logged.items()}
+        put_off = {name: text for name, text in logged.items() if text != shown[name]}
+        state |= shown
+        yield replace(line, shown=shown)
+
+
+def _if_reached(record: str, before: str, now: str) -> str:
+    """Return the aspects ``now`` of a record, with those that depend on the repository as ``before``."""
+    old, new = read_aspects(before), read_aspects(now)
+    # A list without a commitment leaves no trace, and only today's rows tell whether a list has an error.
+    is_in_doubt = now and record.endswith(COMMITMENT_SUFFIX) and is_held_back(before) != is_held_back(now)
+    if is_in_doubt or (UNSEALED in old and not new):
+        return before
+    if new.get("state") == ShownState.MISSING:
+        new["state"] = old.get("state", "")
+    if "receipts" in new:
+        new["receipts"] = old.get("receipts", "")
+    return aspects_text(**new)

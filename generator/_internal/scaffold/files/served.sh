@@ -1,0 +1,36 @@
+#!/bin/sh
+# 平台上线以后：看网址上的是不是这次发布的（public/），再报告发布时留下的问题。
+#
+#   sh ci/served.sh 网址
+#
+# 退出码：1 要有人处理，2 读不到网站，3 网站还是以前的。
+set -u
+
+address=${1:?用法：sh ci/served.sh 网址}
+log=disclosure-log.jsonl
+served=$(mktemp)
+trap 'rm -f "$served"' EXIT
+begins_with() { [ -s "$2" ] && head -c "$(wc -c <"$2")" "$1" | cmp -s - "$2"; }
+
+# 网站每变一次，日志就多一条；后来的发布可能已经接着写了。平台的缓存可以留十分钟。
+code=2
+for pause in ${CUNWU_PAUSES:-0 5 10 20 40 60 120 180 180}; do
+    sleep "$pause"
+    curl --silent --fail --location --compressed --max-time 30 --output "$served" "${address%/}/$log?$(date +%s)" || continue
+    if begins_with "$served" "public/$log"; then
+        code=0
+        break
+    elif begins_with "public/$log" "$served"; then
+        code=3
+    fi
+done
+case $code in
+    0) echo "网站上的公开日志已经有这次的发布" ;;
+    2) echo "读不到 $address 上的公开日志，不知道上线了没有：请打开看一看" >&2 ;;
+    3) echo "平台还没有换上这次的网站，期满的名单可能还在上面：流水线要再运行一次" >&2 ;;
+esac
+if [ -f build/lists-unreached ]; then
+    cat build/lists-unreached >&2
+    [ $code -eq 3 ] || code=1
+fi
+exit $code

@@ -1,0 +1,126 @@
+"""While the lists' repository cannot be reached, lists still expire, and nothing counts as corrected."""
+
+from __future__ import annotations
+
+import shutil
+from dataclasses import astuple
+from pathlib import Path
+
+import pytest
+from PIL import Image
+
+from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.server.deploy import JobVerbs
+from generator._internal.git.remote.push_outcome import Outcome
+from generator._internal.git.remote.receipt_refs import RECEIPTS
+from generator._internal.model.shown_records import UNREACHED_NOTE
+from generator._internal.server.deploy_county import DeployJob, deploy_county
+from tests.support.build.compiled import with_compiled_templates
+from tests.support.git.repositories import Repo
+from tests.support.once import as_first_made
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
+from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
+
+EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
+LATER_ROWS = "content/qingxi/qingshi/subsidy/2026Q1--elderly.csv"
+
+
+class Publisher(HookedServer):
+    """One list is on display until 2026-10-05, one until 2026-10-25; a ledger has a receipt."""
+
+    def deploy(self, road: str, address: str = "lists") -> tuple[Outcome, int]:
+        self.commit()
+        fresh = {"server": (), "gitea": ("private", "county/receipts")}
+        for name in fresh.get(road, (*fresh["gitea"], "srv/www")):
+            shutil.rmtree(self.folder / name, ignore_errors=True)
+        job = DeployJob(
+            self.root,
+            self.www,
+            effective_date(None, None),
+            lists_address=str(self.folder / address),
+            is_server=road == "server",
+            is_pipeline=road != "server",
+            is_staged=road == "staged",
+        )
+        return astuple(deploy_county(job, JobVerbs(job), TERMINAL))
+
+    def shows(self) -> tuple[bool, bool, bool]:
+        has_receipt = any(self.www.glob("current/qingshi/receipts/*/*.jpg"))
+        return LISTED[0] in self.page(EARLIER), LISTED[0] in self.page(LATER), has_receipt
+
+
+def _make(folder: Path) -> None:
+    county, lists = Publisher(folder), Repo(folder / "lists")
+    county.make()
+    county.write(LIST.replace("Q2", "Q1"), PERSONS)
+    county.append(REGISTER, POSTED_LIST.replace("Q2", "Q1").replace("10-05", "10-25"))
+    county.run("privacy", "seal")
+    Image.new("RGB", (600, 400), "white").save(folder / "receipt.jpg")
+    row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", folder / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
+    (receipt,) = (county.root / "receipts").rglob("*.jpg")
+    lists.git(
+        "update-ref",
+        f"{RECEIPTS}{receipt.parent.name}/{receipt.name}",
+        lists.git("hash-object", "-w", str(receipt)).strip(),
+    )
+    (county.root / "content_private").rename(lists.root / "content")
+    lists.commit("名单")
+    county.edit(COUNTY, "content_private", "../private/content")
+    with_compiled_templates(county.root)
+    assert county.deploy("staged") == (Outcome.PUBLISHED, 0)
+    assert county.shows() == (True, True, True)
+
+
+@pytest.fixture
+def county(tmp_path_factory: pytest.TempPathFactory) -> Publisher:
+    return Publisher(as_first_made(tmp_path_factory, _make))
+
+
+@pytest.mark.parametrize(
+    ("road", "code", "stays"), [("staged", 0, False), ("gitea", 1, True), ("server", 1, True)]
+)
+def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, code, stays):
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+
+    assert county.deploy(road, "gone") == (Outcome.KEPT, code)
+    assert county.shows() == (False, stays, stays) and "公示期已满" in county.page(EARLIER)
+    assert stays or "姓名暂时显示不了" in county.page(LATER)
+    assert "令牌过期" in capsys.readouterr().err and (county.root / UNREACHED_NOTE).is_file()
+    assert county.told() == []
+    county.verify()
+
+    assert county.deploy(road)[1] == 0
+    assert county.shows() == (False, True, True) and not (county.root / UNREACHED_NOTE).exists()
+    assert county.told() == [] and "没有公开以后又改过的" in county.page("qingshi/corrections/index.html")
+    county.verify()
+
+
+def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher, capsys):
+    logged = county.last_line()
+
+    assert county.deploy("staged", "gone") == (Outcome.NOT_PUBLISHED, 1)
+    assert county.last_line() == logged and "没有名单要撤下" in capsys.readouterr().err
+
+
+def test_a_list_that_was_corrected_meanwhile_waits_and_other_villages_go_on(county: Publisher):
+    copy = county.folder / "private"
+    (copy / LATER_ROWS).write_text(PERSONS.replace("2.00,月,50.00,100", "4.00,月,50.00,200"), "utf-8")
+    county.run("privacy", "seal")
+    Repo(copy).git("checkout", ".")
+    county.edit(f"{NEIGHBOUR}/finance/2026-08.csv", "修剪竹林", "修剪果树")
+
+    assert county.deploy("server", "gone") == (Outcome.KEPT, 1)
+    assert county.shows() == (True, True, True)
+    assert "修剪果树" in county.page("zhuyuan/finance/2026-08/index.html")
+
+
+def test_a_list_that_was_deleted_meanwhile_is_reported_once_that_is_known(county: Publisher):
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+    county.deploy("staged", "gone")
+    (county.folder / "lists" / LATER_ROWS).unlink()
+    Repo(county.folder / "lists").commit("删去")
+
+    county.deploy("staged")
+
+    assert [(kind, money) for _title, kind, money in county.told()] == [("整份撤下", "250.00")]
