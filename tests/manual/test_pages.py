@@ -153,6 +153,7 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
     names = (
         "architecture",
         "developers",
+        "hosting.en",
         "installation",
         "overview",
         "performance",

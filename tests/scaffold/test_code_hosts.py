@@ -14,6 +14,7 @@ import pytest
 import yaml
 
 from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.site.mkdocs.manual import source_of
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
@@ -159,10 +160,10 @@ def test_the_checkout_takes_the_tip_with_a_credential_that_a_protection_can_let_
 
 
 @pytest.mark.parametrize("name", ["github", "gitea"])
-def test_the_header_names_every_secret_that_the_pipeline_reads(name: str):
-    header, _name, body = (FILES / f"{name}.yml").read_text("utf-8").partition("\nname:")
+def test_the_guide_names_every_secret_that_the_pipeline_reads(name: str):
+    guide, body = source_of("hosting").read_text("utf-8"), (FILES / f"{name}.yml").read_text("utf-8")
 
-    assert all(part.split()[0] in header for part in body.split("secrets.")[1:])
+    assert all(part.split()[0] in guide for part in body.split("secrets.")[1:])
 
 
 @pytest.mark.parametrize(

@@ -358,7 +358,7 @@ class _Deployment:
             commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"))
         failure = (
             _(
-                "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照流水线文件开头写的给它推送的权限，再运行一次"
+                "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照手册的「放到别处」给它推送的权限，再运行一次"
             )
             if job.is_staged
             else _("公开日志没有推送回去；请管理员在 {folder} 里推送").format(folder=job.root)

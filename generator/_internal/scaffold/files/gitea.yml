@@ -1,13 +1,5 @@
 # 村务公开（Gitea、Forgejo）：合并请求自动检查并给出预览，进入主分支后自动生成、核对、发布。
-# 一次性的设置：变量 CUNWU_TARGET 写网站文件夹（默认 /srv/cunwu）；名单的仓库地址放在密钥 CUNWU_PRIVATE，
-# 给公开日志签名的私钥放在密钥 CUNWU_KEY。主分支有保护的，把有推送权限的账号的令牌放在密钥 CUNWU_TOKEN。
-# 令牌过期或作废以前，请换新的。CUNWU_PRIVATE 的过期了，运行会报错，期满的名单照样撤下。
-# 两个 runner，机器上都要有 Python 3.11（连同 python3-venv）、git、curl、openssh-client。不取任何 action，不用连得上 GitHub：
-#   cunwu-check  检查合并请求。合并请求可以改检查的流水线，等于在这台机器上运行别人的程序：用一次一换的容器，不要放在网站服务器上
-#   cunwu        发布，装在网站服务器上，一次只运行一个（capacity: 1）。
-#                能推送分支的人都能用到它和密钥：分支只给管理员推送，其余的人从自己的派生仓库提合并请求。
-#                他们的账号要设成「受限」，每次运行才都要管理员批准；别的账号只问第一次。
-#                分不清的，服务器上不装 runner，用 cunwu install-server
+# 怎样设置、密钥存在哪里、令牌过期了怎么办，见手册的「放到别处」：cunwu docs ../手册
 name: 村务公开
 on:
   pull_request:

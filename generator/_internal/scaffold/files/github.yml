@@ -1,11 +1,5 @@
 # 村务公开：合并请求自动检查并给出预览，进入主分支后自动生成、核对、发布。
-# 一次性的设置：仓库 Settings → Pages 选「GitHub Actions」。
-# 密钥放在环境里（Settings → Environments → github-pages，Deployment branches 只选主分支），不放仓库密钥：
-# 仓库密钥，能推送任何一个分支的人都读得到。CUNWU_PRIVATE 写名单的仓库地址（带只读令牌），CUNWU_KEY 写给公开日志签名的私钥。
-# 主分支有保护的，流水线自带的令牌推送不了公开日志，网站就不会上线。另做一对 SSH 密钥：公钥加进 Settings → Deploy keys
-# （选 Allow write access），私钥写进 CUNWU_DEPLOY_KEY；保护用 Settings → Rules → Rulesets，Bypass list 里加 Deploy keys。
-# 令牌会过期：请记下日子，到期前换新的。CUNWU_PRIVATE 的过期了，运行会报错，期满的名单照样撤下。
-# 公开的仓库 60 天没有动静，GitHub 会停掉每夜的运行，期满的名单就不下线：到 Actions 里重新启用。
+# 怎样设置、密钥存在哪里、令牌过期了怎么办，见手册的「放到别处」：cunwu docs ../手册
 name: 村务公开
 on:
   pull_request:

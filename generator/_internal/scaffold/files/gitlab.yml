@@ -1,14 +1,5 @@
 # 村务公开：合并请求自动检查并给出预览，进入主分支后自动生成、核对、发布。
-# 一次性的设置有两样。一是每夜运行，期满的名单才下线：Build → Pipeline schedules，主分支，17 4 * * *，时区选北京。
-# 建它的人离开项目，它就停了，要由别人 Take ownership 再启用。
-# 二是变量（Settings → CI/CD → Variables）。前三个都选 Protected：合并请求里读不到；前两个再选 Masked。
-#   CUNWU_TOKEN    项目访问令牌（write_repository，角色 Maintainer）：把公开登记推送回来
-#   CUNWU_PRIVATE  名单的仓库地址（带只读令牌），没有名单的不写
-#   CUNWU_KEY      类型 File：给公开日志签名的 SSH 私钥，不签名的不写。它有好几行，选不了 Masked，选 Visible
-#   CUNWU_COMMENT  另一个项目访问令牌（api，角色只给 Reporter），只选 Masked：读出合并请求是谁提的，写它的评论，查看每夜的运行。
-#                  能推送分支的人读得到它；没有它，写了 people.yaml 的县就不能放行合并请求
-# 令牌会过期，默认最多一年：请记下日子，到期前换新的。CUNWU_PRIVATE 的过期了，运行会报错，期满的名单照样撤下；
-# CUNWU_TOKEN 的过期了，网站就不再更新，期满的名单也撤不下。GitLab.com 的免费版没有项目访问令牌，用个人访问令牌。
+# 怎样设置、密钥存在哪里、令牌过期了怎么办，见手册的「放到别处」：cunwu docs ../手册
 image: python:3.12-bookworm
 stages: [check, publish]
 workflow:
@@ -139,6 +130,6 @@ pages:
         exit 2
       }
       printf '%s' "$plans" | grep -Eq "\"ref\": ?\"(refs/heads/)?$CI_DEFAULT_BRANCH\"" || {
-        echo "主分支没有定时的运行，期满的名单不会下线：请照 .gitlab-ci.yml 开头写的，在 Build → Pipeline schedules 建一个"
+        echo "主分支没有定时的运行，期满的名单不会下线：请照手册的「放到别处」，在 Build → Pipeline schedules 建一个"
         exit 1
       }

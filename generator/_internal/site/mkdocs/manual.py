@@ -33,6 +33,7 @@ SECTIONS = {
         "new-county",
         "new-item",
         "hosting",
+        "hosting.en",
         "backup",
         "troubleshooting",
     ),
