@@ -14,7 +14,7 @@ from generator._internal.history.county_erasures import county_erasures
 from generator._internal.system.cache_file import write_bytes_atomic
 from generator._internal.system.disk_errors import build_disk_errors
 
-_MARKER = "purges"
+PURGES_SEEN = "purges"
 
 
 class PurgedListsError(Exception):
@@ -27,7 +27,7 @@ class PurgedListsError(Exception):
 
 def predates_erasure(root: Path, paths: BuildPaths, private: Path | None) -> bool:
     """Return whether ``paths`` were filled before an erasure of the county, or of its lists ``private``."""
-    marker = paths.states / _MARKER
+    marker = paths.states / PURGES_SEEN
     known = marker.read_bytes() if marker.is_file() else b""
     return any(note.digest.encode() not in known for note in county_erasures(root, private))
 
@@ -47,4 +47,4 @@ def forget_purged(root: Path, paths: BuildPaths, private: Path | None = None) ->
                 elif path not in (paths.states / LOCK, paths.posters / POSTER_NOTE):
                     path.unlink()
     digests = "\n".join(note.digest for note in county_erasures(root, private))
-    write_bytes_atomic(str(paths.states / _MARKER), digests.encode())
+    write_bytes_atomic(str(paths.states / PURGES_SEEN), digests.encode())

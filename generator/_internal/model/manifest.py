@@ -21,6 +21,8 @@ HISTORY, SHALLOW = "history", "shallow"
 # Metadata keys that list names: the villages that failed to build, what a release keeps from the one before
 # because of an error, and the folders of the villages that a rollback holds.
 UNBUILT, KEPT, HELD = "unbuilt", "kept", "held"
+# The metadata key for the digest of the privacy rules that every file of a pipeline's release passed.
+RULES = "rules"
 _FORMAT_VERSION = 1
 
 

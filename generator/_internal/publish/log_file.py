@@ -46,6 +46,7 @@ from generator._internal.system.atomic_write import remove_leftovers, write_atom
 _QUERY, _SECONDS, _LARGEST = "application/timestamp-query", 20, 1 << 20
 _FILES = f"{LOG.partition('.')[0]}*"
 _TRIES = 5
+_SEAL = "\n\nCache: "
 
 
 class TimestampError(Exception):
@@ -286,11 +287,18 @@ def commit_log(root: Path, number: int, tell: Callable[[str], None] = lambda _to
     return True
 
 
-def commit_lines(root: Path, number: int) -> None:
-    """Commit the log up to line ``number``, and no other file; raises SetupError."""
+def committed_seal(root: Path) -> tuple[str, str]:
+    """Return the seal that the log was last committed with, and the root of its last site; else ""."""
+    seal = (git_output(root, "log", "-1", "--format=%B", "--", _FILES) or "").partition(_SEAL)[2].strip()
+    entries = read_log(log_files_in(root).log)[0] if seal else []
+    return (seal, entries[-1].site) if entries else ("", "")
+
+
+def commit_lines(root: Path, number: int, seal: str = "") -> None:
+    """Commit only the log, up to line ``number``, with the ``seal`` of a cache; raises SetupError."""
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
-        message = _("登记第 {number} 次公开 [skip ci]").format(number=number)
+        message = _("登记第 {number} 次公开 [skip ci]").format(number=number) + (seal and _SEAL + seal)
         git_text(
             root, *author_options(root, _("发布")), "commit", "--quiet", "--message", message, "--", _FILES
         )

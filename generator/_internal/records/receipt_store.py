@@ -27,6 +27,7 @@ _MAX_LINE_BYTES = 1 << 16
 _JPEG, _PDF = b"\xff\xd8\xff", b"%PDF-"
 _FRAME_MARKERS = frozenset({0xC0, 0xC1, 0xC2})
 _MARKERS_WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xDA)})
+_STORED_AT = 1_000_000_000
 
 
 class ReceiptStore(Protocol):
@@ -66,8 +67,11 @@ class ReceiptFolder:
         return None
 
     def put(self, name: str, content: bytes) -> None:
-        """Write a file atomically."""
+        """Write a file atomically; a new one gets a fixed time, or each pipeline would find it changed."""
+        is_new = not self.stat_text(name)
         write_atomic(self._folder / name, content)
+        if is_new:
+            os.utime(self._folder / name, (_STORED_AT, _STORED_AT))
 
     def stat_text(self, name: str) -> str:
         """Return the size and the time of a file."""

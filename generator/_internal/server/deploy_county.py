@@ -1,7 +1,7 @@
 """The steps from a commit to the served page: fetch, scan, build, verify, switch, log, audit site, sweep.
 
-The first publication of a day examines everything, later ones only what is new. Clones of earlier versions
-look for the words in ``FORMER_SENTENCES``, so those must stay.
+A server's first publication of a day and a pipeline's scheduled run examine everything, the others only what
+is new. Clones of earlier versions look for the words in ``FORMER_SENTENCES``, so those must stay.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import hashlib
 import shutil
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager, redirect_stdout, suppress
+from contextlib import contextmanager, nullcontext, redirect_stdout, suppress
 from datetime import date
 from pathlib import Path
 from typing import Protocol
@@ -35,6 +35,7 @@ from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import line_with_file
 from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
+from generator._internal.server.sealed_cache import SealedCache, sealed_in_place
 from generator._internal.server.served_address import commit_address
 from generator._internal.server.work_clone import WorkClone, require_own
 from generator._internal.system.console import Console
@@ -63,6 +64,7 @@ class DeployJob:
     is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
     is_pipeline: bool = False
     is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
+    is_scheduled: bool = False
 
 
 @frozen
@@ -91,8 +93,10 @@ class Verbs(Protocol):
     def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
         """Return the codes of the mismatches between ``site``, the log and the history."""
 
-    def publish(self, *, is_whole: bool) -> PublishResult | UnchangedSite | ReleaseProblems:
-        """Serve the built site."""
+    def publish(
+        self, *, is_whole: bool, passed: frozenset[str] | None
+    ) -> PublishResult | UnchangedSite | ReleaseProblems:
+        """Serve the built site; the villages with the roots ``passed`` are hashed, but not scanned."""
 
     def withhold(self, site: Path) -> bool:
         """Take the lists out of ``site``, and return whether that worked."""
@@ -107,8 +111,11 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
     run = _Deployment(job, verbs, console)
     with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
         clone = _open_clone(job)
-        with file_lock(
-            clone.store / "cunwu.lock", lambda _process: console.warn(_("另一次发布正在进行，等它结束"))
+        with (
+            file_lock(
+                clone.store / "cunwu.lock", lambda _process: console.warn(_("另一次发布正在进行，等它结束"))
+            ),
+            sealed_in_place(clone) if job.is_server else nullcontext(),
         ):
             _update_clone(job, clone)
             job.target.mkdir(parents=True, exist_ok=True)
@@ -150,6 +157,8 @@ class _Deployment:
         self.outcome, self.exit_code = Outcome.STARTED, 0
         self._owes_audit_site = False
         self._lists_problem = ""
+        self._cache: SealedCache | None = None
+        self._passed: frozenset[str] | None = None
 
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises _StepError only while the site is as it was."""
@@ -162,9 +171,12 @@ class _Deployment:
             )
         if has_cut_log:
             self.console.warn(_("正在公开的日志被截短了：请管理员查明原因"))
-        examined = "" if job.is_pipeline or has_cut_log else clone.examined_commit(job.day)
+        examined = self._open_cache(clone) if job.is_pipeline else clone.examined_commit(job.day)
+        if has_cut_log:
+            examined = ""
         self._fetch_receipts(clone, examined)
-        self._scan(examined)
+        # Receipts are in no commit, and on a code host no guard has seen them.
+        self._scan("" if job.is_pipeline and examined and clone.names_new_receipts(examined) else examined)
         self._build()
         if job.is_pipeline:
             self._name_unenforced_rules()
@@ -182,10 +194,9 @@ class _Deployment:
         # A code host would not deploy after a failure; there ci/served.sh fails for the note.
         if self._lists_problem and not job.is_staged:
             self._fail()
-        if job.is_pipeline:
-            self._withhold_lists()
+        seal = self._close_cache(self._cache) if self._cache else ""
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
-            self._commit_log(clone)
+            self._commit_log(clone, seal)
 
     @contextmanager
     def step(self, failure: str, *, title: str = "") -> Iterator[None]:
@@ -255,6 +266,17 @@ class _Deployment:
             note.parent.mkdir(exist_ok=True)
             note.write_text(f"{self._lists_problem}\n", "utf-8")
 
+    def _open_cache(self, clone: WorkClone) -> str:
+        """Return the commit up to which a pipeline's earlier runs examined all under today's rules, or ""."""
+        job, self._passed = self.job, frozenset()
+        with self.step(_("设置有误，见上面")):
+            self._cache = SealedCache(job.root)
+            last = None if job.is_night or job.is_scheduled else self._cache.passed_on(job.day)
+        if last is None or not clone.continues(last.facts["commit"]):
+            return ""
+        self._passed = frozenset(last.parts.values())
+        return last.facts["commit"]
+
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
         if not job.lists_address or self._lists_problem:
@@ -273,7 +295,11 @@ class _Deployment:
         if examined and self.job.is_server:
             return
         with self.step(_("个人信息没有查完，见上面"), title=_("个人信息")), redirect_stdout(sys.stderr):
-            if not self.verbs.scan(examined):
+            is_clean = self.verbs.scan(examined)
+            if not is_clean and examined and self.job.is_pipeline:
+                # As without a cache, the files decide: a later commit may have taken the value out.
+                is_clean = self.verbs.scan("")
+            if not is_clean:
                 raise _StepError(_("有不该公开的个人信息，见上面"))
 
     def _build(self, *, is_whole: bool = False) -> None:
@@ -281,6 +307,9 @@ class _Deployment:
             # A pipeline shows nothing before it ends, and a code host throws the audit site away.
             has_audit_site = self.job.is_pipeline and not self.job.is_staged
             report = self.verbs.build(is_whole=is_whole, has_audit_site=has_audit_site)
+            if self.job.is_staged and self._cache and self._cache.forget(report.unbuilt):
+                # A code host has no earlier pages of such a village, so the county's must not quote them.
+                report = self.verbs.build(is_whole=False, has_audit_site=False)
         self._owes_audit_site = not self.job.is_pipeline
         if report.failures:
             self.console.warn(_("程序生成有的村时自己出了错，见上面；别的村照常发布"))
@@ -321,7 +350,7 @@ class _Deployment:
             self._fail()
 
     def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
-        result = self.verbs.publish(is_whole=is_whole)
+        result = self.verbs.publish(is_whole=is_whole, passed=self._passed)
         if isinstance(result, ReleaseProblems):
             return result
         self.outcome = Outcome.PUBLISHED if isinstance(result, PublishResult) else Outcome.UNCHANGED
@@ -344,18 +373,19 @@ class _Deployment:
         self.note(Outcome.UNVERIFIED, advice)
         return False
 
-    def _withhold_lists(self) -> None:
-        """Take the lists out of site/: a code host caches it, for others to read and beyond their display."""
-        site, is_clean = self.job.root / "site", False
+    def _close_cache(self, cache: SealedCache) -> str:
+        """Return its seal, with the lists taken out: others can read a cache, and beyond their display."""
+        site = self.job.root / "site"
         with suppress(_StepError), self.step(""):
-            is_clean = self.verbs.withhold(site)
-        if not is_clean:
-            shutil.rmtree(site, ignore_errors=True)
+            if self.verbs.withhold(site):
+                return cache.seal(self.job.target / CURRENT)
+        shutil.rmtree(site, ignore_errors=True)
+        return ""
 
-    def _commit_log(self, clone: WorkClone) -> None:
+    def _commit_log(self, clone: WorkClone, seal: str) -> None:
         job = self.job
         with self.step(_("公开日志没有登记进仓库"), title=_("登记")):
-            commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"))
+            commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"), seal)
         failure = (
             _(
                 "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照手册的「放到别处」给它推送的权限，再运行一次"

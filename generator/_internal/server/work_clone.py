@@ -108,10 +108,13 @@ class WorkClone:
     def examined_commit(self, day: date) -> str:
         """Return the commit up to which all was examined on ``day`` under the present settings, or ""."""
         noted, _space, commit = self.note(_LOOKED).partition(" ")
-        holds = (
-            noted == day.isoformat() and (self.root / LOG).is_file() and reaches(self.root, "HEAD", commit)
-        )
-        return commit if holds and self._agrees("diff", "--quiet", commit, "HEAD", "--", *_SET_UP) else ""
+        holds = noted == day.isoformat() and (self.root / LOG).is_file()
+        return commit if holds and self.continues(commit) else ""
+
+    def continues(self, commit: str) -> bool:
+        """Return whether the history has only grown since ``commit``, under the same settings."""
+        is_behind = reaches(self.root, "HEAD", commit)
+        return is_behind and self._agrees("diff", "--quiet", commit, "HEAD", "--", *_SET_UP)
 
     def note_examined(self, day: date) -> None:
         """Note that all up to the present commit was examined on ``day``."""

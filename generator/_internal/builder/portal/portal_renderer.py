@@ -13,7 +13,7 @@ from generator._internal.builder.portal.portal_context import PortalContext
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.model.site import File, Page, Site, page_path
+from generator._internal.model.site import TITLES, File, Page, Site, page_path
 from generator._internal.model.village import Township, Village
 from generator._internal.reports.village_summaries import VillageSummary, digest_of_villages
 from generator._internal.site.cached_parts import CachedPageGroup, LazyPage, Remember
@@ -25,7 +25,7 @@ from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOA
 from generator._internal.site.portal.portal_site import portal_plans
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.search.county_search import TitlesOf
-from generator._internal.site.search.village_search import TITLES, search_url
+from generator._internal.site.search.village_search import search_url
 
 
 class PortalRenderer:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -50,6 +51,7 @@ def deploy(target: Path, root: Path) -> None:
         is_night=given.get("CUNWU_NIGHT", "0") != "0",
         is_pipeline="CI" in given,
         is_staged="CUNWU_STAGED" in given,
+        is_scheduled="schedule" in (given.get("GITHUB_EVENT_NAME"), given.get("CI_PIPELINE_SOURCE")),
     )
     result = deploy_county(job, JobVerbs(job), TERMINAL)
     click.echo(result.outcome.line)
@@ -94,7 +96,9 @@ class JobVerbs:
         print_verification(result)
         return {finding.code for finding in result.findings if finding.is_error}
 
-    def publish(self, *, is_whole: bool) -> PublishResult | UnchangedSite | ReleaseProblems:
+    def publish(
+        self, *, is_whole: bool, passed: frozenset[str] | None
+    ) -> PublishResult | UnchangedSite | ReleaseProblems:
         job = self.job
         use_models(None)  # the build has read the pictures
         config, county = load_county(job.root)
@@ -107,7 +111,7 @@ class JobVerbs:
             only_changes=not is_whole,
             county=county,
         )
-        return publish_and_report(config, job.target, options)
+        return publish_and_report(config, job.target, replace(options, passed=passed))
 
     def withhold(self, site: Path) -> bool:
         from generator._internal.commands.privacy.privacy_seal import withhold

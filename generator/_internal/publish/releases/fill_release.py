@@ -32,13 +32,17 @@ from generator._internal.system.parallel_map import parallel_map
 
 @frozen
 class ReleaseRules:
-    """What a site built for the day ``as_of`` is checked by; ``digest`` is that of the rules of ``scan``."""
+    """What a site built for the day ``as_of`` is checked by; ``digest`` is that of the rules of ``scan``.
+
+    ``passed`` are the roots of the villages that were published under the same rules.
+    """
 
     config: CountyConfig
     county: County
     scan: Scan
     digest: str
     as_of: date
+    passed: frozenset[str] = frozenset()
 
 
 def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: date) -> ReleaseProblems:
@@ -66,9 +70,10 @@ class _TreeFiller:
         self._registers = PublicationRegisters(rules.config, county=rules.county)
 
     def fill(self, task: TreeTask) -> tuple[VillageTree, ReleaseProblems]:
-        (tree, _root, former), rules = task, self._rules
+        (tree, root, former), rules = task, self._rules
         contents = fill_tree(self._site, tree, former)
-        if problems := check_tree(rules.scan, rules.digest, task, contents):
+        scan: Scan = (lambda _folder, _only: []) if root in rules.passed else rules.scan
+        if problems := check_tree(scan, rules.digest, task, contents):
             return tree, problems
         lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
         register = self._registers.digest(tree.metadata.part.rpartition("/")[0])

@@ -27,7 +27,7 @@ from generator._internal.history.county_erasures import (
 from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.frozen import frozen
-from generator._internal.model.manifest import HELD, KEPT, Manifest
+from generator._internal.model.manifest import HELD, KEPT, RULES, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.period import read_stem
 from generator._internal.model.publication_log import NAME as LOG
@@ -99,6 +99,7 @@ class PublishOptions:
     process id of a publisher that holds the lock. ``county`` saves reading the villages again. ``pushes`` say
     which account brought which commits. The villages ``dropped`` (slugs) may lose published pages.
     ``outdated`` returns the folders that were built from other records than today's, None if it cannot tell.
+    A pipeline gives the roots of the villages that ``passed`` these rules, and its manifest names the rules.
     """
 
     scan: Scan
@@ -114,6 +115,7 @@ class PublishOptions:
     pushes: Sequence[Push] = ()
     dropped: tuple[str, ...] = ()
     outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
+    passed: frozenset[str] | None = None
 
 
 @frozen
@@ -163,6 +165,8 @@ def publish_site(
         return problems
     require_git(config.root, config.settings.content)
     manifest = built_manifest(site)
+    if options.passed is not None:
+        manifest = replace(manifest, facts={**manifest.facts, RULES: options.rules_digest})
     open_target(target)
     with file_lock(target / LOCK, options.waiting):
         log_step(_("比较记录和公开日志"))
@@ -207,7 +211,8 @@ def publish_site(
             carried=plan.carried,
         ) as staged:
             log_step(_("核对网页，查个人信息"))
-            rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of)
+            passed = options.passed or frozenset()
+            rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of, passed)
             if problems := fill_release(staged, site, rules, options.day):
                 return problems
             result: PublishResult | UnchangedSite

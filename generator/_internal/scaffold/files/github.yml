@@ -102,7 +102,7 @@ jobs:
           path: |
             site
             build/state
-          key: site-${{ github.sha }}
+          key: site-${{ github.run_id }}-${{ github.run_attempt }} # 同名的缓存不再存，而每夜运行的提交常常相同
           restore-keys: site-
       - name: 发布
         env:

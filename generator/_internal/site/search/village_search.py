@@ -9,7 +9,7 @@ from typing import Any
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
-from generator._internal.model.site import File, NavEntry, Page
+from generator._internal.model.site import TITLES, File, NavEntry, Page
 from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.answers.documents import lapse_of, title_notes
 from generator._internal.site.answers.named_persons import lists_persons
@@ -31,7 +31,6 @@ from generator._internal.site.village_data import VillageData
 
 # Bytes of one file before it is compressed: with the answers and the shared words, below 100 kB on the wire.
 LIMIT = 104_000
-TITLES = "titles.json"
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
 _Entry = tuple[str, str, str, list[Group]]
