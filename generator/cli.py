@@ -17,7 +17,7 @@ from typing import Any
 from generator._internal.system.crash import exit_crashed
 from generator._internal.system.verbose import VERBOSE, log_step
 
-# Set by the desk's gate. Handing a hook's command over comes before the imports that it saves.
+# Set by a server's hooks. Handing a hook's command over comes before the imports that it saves.
 _STANDBY = os.environ.get("CUNWU_STANDBY") if __name__ == "__main__" else None
 if _STANDBY and sys.argv[1:] != ["--stand-by"]:
     from generator._internal.programs.standby import hand_over

@@ -29,8 +29,8 @@ from generator._internal.git.queries import (
     LastCommits,
     list_uncommitted,
     read_head_state,
-    short_length,
 )
+from generator._internal.git.run_git import run_git
 from generator._internal.history.corrections.published_corrections import read_histories
 from generator._internal.history.history_cache import PackedHistory, history_from_json, history_to_json
 from generator._internal.history.history_index import HistoryIndex
@@ -186,7 +186,7 @@ def read_versions(folder: Path, shown: str) -> LastCommits:
     if state is None:
         return NO_VERSIONS
     index = HistoryIndex(
-        stream_commits(folder), (), prefix=state.prefix, display_path=shown, length=short_length(folder)
+        stream_commits(folder), (), prefix=state.prefix, display_path=shown, length=state.short_length
     )
     commits = {path: commit for name in index.folders for path, commit in index.of(name)[0].items()}
     return LastCommits(state.head, commits, list_uncommitted(folder, shown, state.prefix, ["."]))
@@ -223,3 +223,8 @@ def by_key(lines: Iterable[bytes]) -> dict[bytes, bytes]:
 
 def key_lines(kept: Mapping[bytes, bytes]) -> Iterator[bytes]:
     return (key + b"\t" + value for key, value in kept.items())
+
+
+def short_length(folder: Path) -> int:
+    """Return to how many digits git abbreviates ids in the repository around ``folder``."""
+    return len(run_git(folder, "rev-parse", "--short", "HEAD").strip())

@@ -18,7 +18,7 @@ from generator._internal.git.queries import (
     list_messages,
     list_refs,
     list_staged,
-    short_length,
+    read_head_state,
     uncommitted_paths,
 )
 from generator._internal.git.repository import Repository
@@ -159,7 +159,7 @@ def answers(root: Path) -> dict[str, object]:
         "notes": list(list_notes(root, "-F", "--grep=批准", "HEAD", "--", ":(top,literal)content")),
         "notes at refs": list(list_ref_commits(root, "refs/heads")),
         "objects": {name for name, _kind, _content in list_objects(root)},
-        "digits": short_length(root),
+        "digits": read_head_state(root).short_length,
         "one file": git_output(root, "log", "--format=%h", "--raw", "-m", "--", "content/清溪/白云/a.csv"),
     }
 

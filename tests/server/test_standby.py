@@ -16,6 +16,9 @@ import pytest
 from generator._internal.programs.desk_gate import STAND_BY
 from generator._internal.server.desk_service import DeskPaths
 from tests.support.desk.running import wait_until
+from tests.support.git.repositories import left_alone
+from tests.support.publish.hooked_server import published_server
+from tests.support.publish.shown_county import AUGUST
 
 _NOBODY = 65534
 _STANDBY = """
@@ -27,7 +30,7 @@ if sys.argv[1] == "wait":
     print(os.getpid(), flush=True)
     time.sleep(600)
 print(*sys.argv[1:], os.getcwd(), input(), *(os.environ.get(one) for one in ("OWN", "LOADED", "ASKED")))
-print("说明", file=sys.stderr)
+print("说明", oct(os.umask(0)), file=sys.stderr)
 sys.exit(7)
 """
 _ASKER = """
@@ -46,7 +49,9 @@ class Standby:
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         variables = os.environ | {"ASKED": self.name}
         command = [sys.executable, "-c", _ASKER, *words]
-        return subprocess.Popen(command, env=variables, cwd=self.folder, encoding="utf-8", **pipes)
+        return subprocess.Popen(
+            command, env=variables, cwd=self.folder, encoding="utf-8", umask=0o27, **pipes
+        )
 
 
 def connected(name: str) -> socket.socket:
@@ -85,7 +90,7 @@ def test_a_command_gets_its_askers_words_folder_variables_and_streams_and_gives_
 
     assert asker.communicate("输入\n") == (
         f"青石村 --x {standby.folder} 输入 None yes {standby.name}\n",
-        "说明\n",
+        "说明 0o27\n",
     )
     assert asker.returncode == 7
 
@@ -164,3 +169,22 @@ def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_
 
     assert ", version " in with_standby and ", version " in without
     assert ("click" in with_standby, "click" in without) == (False, True)
+
+
+def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes(tmp_path_factory, tmp_path):
+    server, trace = published_server(tmp_path_factory), tmp_path / "trace"
+    server.push()  # the first one through the hooks also sets the server's clone up
+    server.edit(AUGUST, "维修水渠", "维修东渠")
+    server.commit()
+    name = f"cunwu-{server.store.stat().st_dev}-{server.store.stat().st_ino}"
+    # Not through the gate, whose low priority starves it on a busy machine.
+    standby = ["env", f"CUNWU_STANDBY={name}", sys.executable, "-P", "-m", "generator.cli", "--stand-by"]
+    variables = left_alone() | {"GIT_TRACE": str(trace), "PYTHONPROFILEIMPORTTIME": "1"}
+
+    with started(standby, name, tmp_path):
+        push = ["git", "-C", server.root, "push", "origin", "main"]
+        said = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
+
+    assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
+    assert "programs.standby" in said and "click" not in said
+    assert trace.read_text("utf-8").count("built-in: git") <= 125

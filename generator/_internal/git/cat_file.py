@@ -110,10 +110,10 @@ class BlobReader:
 
     def read_within(self, blobs: Iterable[tuple[str, int | None]]) -> Iterator[bytes | int | None]:
         """Yield as ``read_all`` does, but only the size of a blob that exceeds the limit paired with it."""
-        process = self._ensure_process()
-        assert process.stdin is not None
-        assert process.stdout is not None
         for blob, most in blobs:
+            process = self._ensure_process()
+            assert process.stdin is not None
+            assert process.stdout is not None
             try:
                 process.stdin.write(f"{blob}\n".encode())
                 process.stdin.flush()

@@ -10,7 +10,6 @@ from contextlib import suppress
 from pathlib import Path
 
 from generator._internal.config.county_config import mask_digits
-from generator._internal.git.queries import reaches
 from generator._internal.git.run_git import git_lines, git_output, try_git
 from generator._internal.model.frozen import frozen
 
@@ -66,10 +65,11 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
     in_range = {commit for commit, _signer, _paths in commits}
     for push in pushes:
         is_named = push.new in in_range and push.account and _COMMIT.fullmatch(push.old)
+        span = f"{push.old}...{push.new}"
+        sides = git_lines(root, "rev-list", "--left-right", span, "--") if is_named else ()
         # A purge pushes everybody's commits anew, and is the author of none.
-        if is_named and reaches(root, push.new, push.old):
-            for commit in git_lines(root, "rev-list", push.new, f"^{push.old}", f"^{old}", "--"):
-                accounts.setdefault(commit, push.account)
+        if all(line.startswith(">") for line in sides):
+            accounts = {line[1:]: push.account for line in sides} | accounts
     authors: dict[str, list[set[str]]] = {}
     for commit, signer, paths in commits:
         proofs = {"key": signer, "account": accounts.get(commit, "")}

@@ -70,11 +70,6 @@ def known_folder_of(path: str, display_path: str, known: Container[str]) -> str 
     return next((f for f in ("/".join(names[:2]), names[0]) if f in known), None)
 
 
-def short_length(folder: Path) -> int:
-    """Return to how many digits git abbreviates ids in the repository around ``folder``."""
-    return len(run_git(folder, "rev-parse", "--short", "HEAD").strip())
-
-
 def uncommitted_paths(folder: Path, display_path: str) -> list[str]:
     """Return the files below ``folder``, named as findings do, that are not as they were committed.
 
@@ -98,6 +93,8 @@ class HeadState:
     prefix: str
     index: str
     is_shallow: bool
+    # To how many digits git abbreviates ids.
+    short_length: int = 7
 
 
 def read_head_state(folder: Path) -> HeadState | None:
@@ -107,7 +104,7 @@ def read_head_state(folder: Path) -> HeadState | None:
     """
     arguments = ("--is-shallow-repository", "--git-path", "index", "--git-path", "config", "--show-prefix")
     # The commit itself is read, not only its name.
-    found = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}")
+    found = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}", "--short", "HEAD")
     if found is None:
         if head := head_commit(folder):
             require_readable_head(folder)
@@ -115,7 +112,7 @@ def read_head_state(folder: Path) -> HeadState | None:
             raise SetupError(corruption_message(head))
         return None
     shallow, index, config, rest = found.split("\n", 3)
-    prefix, _break, head = rest.rpartition("\n")
+    prefix, head, short = rest.rsplit("\n", 2)
     stats = []
     for name in (index, config):
         path = folder / name
@@ -123,7 +120,7 @@ def read_head_state(folder: Path) -> HeadState | None:
         stats.append(
             (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino) if stat is not None else None
         )
-    return HeadState(head, prefix, repr(stats), shallow == "true")
+    return HeadState(head, prefix, repr(stats), shallow == "true", len(short))
 
 
 def list_uncommitted(folder: Path, display_path: str, prefix: str, below: Iterable[str]) -> frozenset[str]:

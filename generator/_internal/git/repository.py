@@ -6,6 +6,7 @@ import tempfile
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from functools import cached_property
 from pathlib import Path
 
 from generator._internal.git.cat_file import BlobReader
@@ -93,16 +94,20 @@ Files = Mapping[str, bytes | Blob | None]
 
 
 class Repository:
-    """A repository with a working tree: ``repo_root`` is its folder, ``store`` its git directory."""
+    """A repository with a working tree: ``repo_root`` is its folder."""
 
     def __init__(self, repo_root: Path) -> None:
         if not has_git():
             raise GitRefusedError(detail=_("没有安装 git，不能提交。请安装 git 后再试。"))
         self.repo_root = repo_root
-        self.store = Path(git_text(repo_root, "rev-parse", "--absolute-git-dir"))
         # Git's last answers, which hold while its files say the same: a hand-in asks dozens of times.
         self._branch: str | None = None
         self._tips: dict[str, str] = {}
+
+    @cached_property
+    def store(self) -> Path:
+        """Return the git directory."""
+        return Path(git_text(self.repo_root, "rev-parse", "--absolute-git-dir"))
 
     def branch(self) -> str:
         """Return the ref of the checked-out branch; raises GitRefusedError if it cannot take commits."""
@@ -133,6 +138,8 @@ class Repository:
 
     def find(self, name: str) -> str | None:
         """Return the full id of the commit called ``name``, or None."""
+        if not name.startswith(("HEAD", "refs/")):
+            return commit_of(self.repo_root, name)
         stored = loose_ref(self.store, name)
         stored = loose_ref(self.store, stored) or stored
         if self._tips.get(name) == stored:

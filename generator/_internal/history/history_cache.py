@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from generator._internal.git.git_log import Commit
-from generator._internal.git.queries import HeadState, LastCommit, LastCommits, reaches, short_length
+from generator._internal.git.queries import HeadState, LastCommit, LastCommits, reaches
 from generator._internal.git.trailers import Trailers
 from generator._internal.history.timeline import FileVersion, Timeline, VillageHistory
 from generator._internal.model.frozen import frozen
@@ -85,7 +85,7 @@ class HistoryCache:
         return self._cache.require(_FOLDERS, folder) if folder in self.digests else b""
 
     def _update(self, state: HeadState, setup_digest: str) -> None:
-        length = short_length(self._content)
+        length = state.short_length
         key = digest_of(setup_digest, repr((state.prefix, state.is_shallow, length)))
         # Fetching changes a shallow history without moving HEAD.
         cached = None if state.is_shallow else self._cache.get_json(_SUMMARY, key)

@@ -34,7 +34,8 @@ def hand_over(name: str) -> None:
             if not _is_own_user(connection):
                 return
             folder = os.open(".", os.O_RDONLY)
-            request = marshal.dumps((_program(), sys.argv[1:], dict(os.environ)))
+            os.umask(mask := os.umask(0))
+            request = marshal.dumps((_program(), sys.argv[1:], dict(os.environ), mask))
             socket.send_fds(connection, [request], [*_STREAMS, folder])
             if connection.recv(1) != _TAKEN:
                 return
@@ -75,13 +76,15 @@ def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]
 def _take(connection: socket.socket, set_by_modules: Mapping[str, str]) -> None:
     """Return in the process that is to run the asker's command; its parent stays to watch it."""
     request, descriptors, _flags, _address = socket.recv_fds(connection, _LONGEST_REQUEST, len(_STREAMS) + 1)
-    program, words, variables = marshal.loads(request) if request else (None, [], {})  # noqa: S302 (own user)
+    program, *call = marshal.loads(request) if request else (None,)  # noqa: S302 (own user)
     if program != _program():
         os._exit(0)
     connection.send(_TAKEN)
     if command := os.fork():
         _watch(command, connection)
     _use_streams_and_folder(descriptors)
+    words, variables, mask = call
+    os.umask(mask)
     os.environ.clear()
     os.environ.update(variables | set_by_modules)
     sys.argv[1:] = words
@@ -117,8 +120,9 @@ def _use_streams_and_folder(descriptors: Sequence[int]) -> None:
     )
 
 
-def _program() -> tuple[str, str]:
-    return sys.prefix, __file__
+def _program() -> tuple[str, str, int, str]:
+    """Return what both sides must share; a service with a /tmp of its own means other files by its paths."""
+    return sys.prefix, __file__, os.getegid(), os.readlink("/proc/self/ns/mnt")  # noqa: PTH115
 
 
 def _is_own_user(connection: socket.socket) -> bool:

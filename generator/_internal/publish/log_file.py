@@ -307,15 +307,15 @@ def commit_lines(root: Path, number: int, seal: str = "") -> None:
 def require_own_commits(root: Path, remote: str, upstream: str) -> None:
     """Raise HaltError if a push from here would bring a draft's commits to the branch ``upstream``."""
     name, branch = upstream.removeprefix("refs/heads/"), git_output(root, "symbolic-ref", "--quiet", "HEAD")
+    if branch == upstream:
+        return
     if branch is None:
         # A pipeline checks out no branch. Beyond the branch's commits it may have only those of the log.
         tips = [f"^{tip}" for tip in (upstream, f"refs/remotes/{remote}/{name}") if resolve_commit(root, tip)]
         is_own = not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", ":/", f":!{_FILES}")
-    elif resolve_commit(root, upstream):
-        is_own = branch == upstream
     else:
         # A clone may have a name of its own for the branch.
-        is_own = upstream_branch(root, branch) == upstream
+        is_own = not resolve_commit(root, upstream) and upstream_branch(root, branch) == upstream
     if not is_own:
         problem = _(
             "这里不是 {branch} 分支，没有向 {remote} 推送。"

@@ -8,7 +8,6 @@ from contextlib import suppress
 from datetime import date
 from pathlib import Path
 
-from generator._internal.git.git_log import is_shallow
 from generator._internal.git.queries import reaches
 from generator._internal.git.remote.receipt_refs import CHANGED_RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
@@ -49,20 +48,24 @@ class WorkClone:
     root: Path
     store: Path
     origin: str
+    is_shallow: bool = False
 
     @classmethod
     def at(cls, root: Path) -> WorkClone:
         """Return the clone at ``root``; raises SetupError if there is none."""
         if not (root / "site_config/county.yaml").is_file():
             raise HaltError(_("这里不是县的仓库（没有 site_config/county.yaml）"))
-        store = git_output(root, "rev-parse", "--absolute-git-dir")
-        if store is None:
+        found = git_output(root, "rev-parse", "--is-shallow-repository", "--absolute-git-dir")
+        if found is None:
             raise HaltError(_("这里没有版本历史：请装好 git，在 git clone 出来的仓库里运行"))
-        return cls(root, Path(store), git_output(root, "config", "remote.origin.url") or "")
+        shallow, store = found.split("\n", 1)
+        return cls(
+            root, Path(store), git_output(root, "config", "remote.origin.url") or "", shallow == "true"
+        )
 
     def fetch_history(self) -> None:
         """Fetch the commits that a code host left out: corrections need all of them."""
-        if is_shallow(self.root):
+        if self.is_shallow:
             run_git(self.root, "fetch", "--quiet", "--unshallow", extra=with_prompts())
 
     def reset_to(self, branch: str) -> None:

@@ -23,7 +23,6 @@ from generator._internal.git.queries import (
     LastCommits,
     list_uncommitted,
     read_head_state,
-    short_length,
 )
 from generator._internal.history.corrections.erasures import (
     erased_versions,
@@ -87,7 +86,7 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
     state = read_head_state(content)
     if state is None:
         return {folder: (NO_VERSIONS, timeline) for folder, timeline in timelines.items()}
-    display_path, length = config.display_path(content), short_length(content)
+    display_path, length = config.display_path(content), state.short_length
     index = HistoryIndex(
         stream_commits(content, state.head),
         folders,

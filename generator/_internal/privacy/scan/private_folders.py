@@ -28,8 +28,10 @@ def require_private_root(config: CountyConfig) -> None:
     private_repository = repository_root(private)
     if private_repository is None:
         return
-    public = {repository_root(settings.content), repository_root(config.root)}
-    if private_repository not in public:
+    public = (settings.content.resolve(), config.root.resolve())
+    around = (folder for path in public for folder in (path, *path.parents) if folder.exists())
+    is_apart = not any(map(private_repository.samefile, around))
+    if is_apart or private_repository not in map(repository_root, public):
         require_known_hosts(private_repository, settings.private_hosts)
     elif not settings.is_demo:
         _require_git_ignored(private_repository, private)

@@ -15,7 +15,6 @@ from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
     AddedBlob,
     GitMessage,
-    blob_at,
     blobs_before,
     list_all_blobs,
     list_changes,
@@ -250,9 +249,10 @@ def _bytes_of(root: Path, blobs: Iterable[str]) -> Iterator[bytes | None]:
 def _logs_at(root: Path, commit: str, changes: Iterable[AddedBlob]) -> dict[str, bytes]:
     """Return those of the publication logs among ``changes`` that ``commit`` holds, by their paths."""
     paths = sorted({change.path for change in changes if change.path.rpartition("/")[2] == LOG})
-    logs = [(path, blob) for path in paths if (blob := blob_at(root, commit, path))]
-    contents = _bytes_of(root, [blob for _path, blob in logs])
-    return {path: content for (path, _blob), content in zip(logs, contents, strict=True) if content}
+    # Git takes one name a line. A log that is left out here is scanned whole.
+    paths = list(filter(str.isprintable, paths))
+    contents = _bytes_of(root, [f"{commit}:{path}" for path in paths])
+    return {path: content for path, content in zip(paths, contents, strict=True) if content}
 
 
 def _blank_scanned_lines(content: bytes, scanned: bytes) -> bytes:

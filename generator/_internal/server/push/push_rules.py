@@ -232,15 +232,9 @@ def _unsigned_commit_findings(
 
 def _new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
-    old_records, new_records = (
-        set(
-            git_lines(
-                repository.repo_root, "ls-tree", "-r", "--name-only", commit, "--", f"{prefix}{PURGES}/"
-            )
-        )
-        for commit in (before, tip)
-    )
-    return sorted(path for path in new_records - old_records if path.endswith(".json"))
+    options = ("-r", "--name-only", "--no-renames", "--diff-filter=A")
+    added = git_lines(repository.repo_root, "diff-tree", *options, before, tip, "--", f"{prefix}{PURGES}/")
+    return sorted(path for path in added if path.endswith(".json"))
 
 
 def _after_purge(
