@@ -279,6 +279,9 @@ class _Deployment:
 
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
+        # A runner may keep .git and clean all else; commits made during an outage may name new receipts.
+        if job.is_pipeline or self._lists_problem:
+            clone.write_note("cunwu-receipts", "")
         if not job.lists_address or self._lists_problem:
             return
         with self.step(_("没有取到票据，见上面")):
