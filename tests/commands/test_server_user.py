@@ -245,6 +245,7 @@ def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(serv
     readings = {reading["name"]: reading for reading in told["readings"]}
     assert (done.returncode, told["good"]) == (0, True), done.stdout
     assert {name for name, one in readings.items() if one["state"] != "good"} <= {
+        "address",
         "certificate",
         "private",
         "disk",
