@@ -323,14 +323,17 @@ def test_a_changed_row_renders_and_scans_its_village_alone_also_after_a_quiet_ni
     assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
 
 
-def test_other_privacy_rules_scan_every_village(pipeline):
-    settings = (pipeline.root / NEIGHBOUR / "village.yaml").read_text("utf-8")
-    for contacts in ('contacts: [{title: 村委会, phone: "000-12345678"}]\n', ""):
-        pipeline.write(f"{NEIGHBOUR}/village.yaml", settings.replace("contacts: []\n", contacts))
-        pipeline.send()
-        scanned = work_done(pipeline)[1]
+def test_a_new_office_telephone_scans_its_village_alone_and_a_withdrawn_one_every_village(road):
+    settings = (road.root / NEIGHBOUR / "village.yaml").read_text("utf-8").replace("contacts: []\n", "")
+    scanned = []
+    for phone in ("000-87650001", "000-87650002"):
+        road.write(
+            f"{NEIGHBOUR}/village.yaml", f'{settings}contacts: [{{title: 村委会, phone: "{phone}"}}]\n'
+        )
+        road.send()
+        scanned.append(work_done(road)[1])
 
-    assert scanned == SITES
+    assert scanned == [{"zhuyuan"}, SITES]
 
 
 def test_a_receipt_that_is_fetched_again_is_no_change_but_a_repaired_one_is(tmp_path):

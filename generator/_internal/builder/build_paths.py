@@ -34,6 +34,11 @@ class BuildPaths:
         return self.states / "pages-trusted"
 
     @property
+    def phones(self) -> Path:
+        """Return the note of the office telephones under which the site was last published."""
+        return self.states / "office-phones"
+
+    @property
     def flags(self) -> Path:
         """Return the database of flags. It lies outside ``states``, since no pipeline may keep it."""
         return self.states.parent / "flags" / "cache.sqlite"

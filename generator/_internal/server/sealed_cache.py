@@ -30,6 +30,7 @@ from generator._internal.model.site import TITLES
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances, ruleset_hash
 from generator._internal.publish.log_file import committed_seal
+from generator._internal.publish.releases.stricter_rules import stricter_digest
 from generator._internal.records.find_files import list_files, office_phones, sorted_entries
 from generator._internal.server.work_clone import WorkClone
 from generator._internal.system.cache_database import delete_database, open_database
@@ -147,8 +148,9 @@ class SealedCache:
     def passed_on(self, day: date) -> Manifest | None:
         """Return the manifest of the log's last line, if its files passed the privacy rules of ``day``."""
         config = self._config
-        rules = ruleset_hash(office_phones(config, self._county), load_allowances(config.root), day)
-        return self._published if self._published.facts.get(RULES) == rules else None
+        rules = office_phones(config, self._county), load_allowances(config.root), day
+        digests = ruleset_hash(*rules), stricter_digest(self._paths.phones, *rules)
+        return self._published if self._published.facts.get(RULES, "") in digests else None
 
     def forget(self, slugs: Container[str]) -> bool:
         """Drop what earlier builds recorded of these villages, and return whether there was any."""
@@ -177,7 +179,13 @@ class SealedCache:
         # Without a new line there is no commit, so the archive of the last one must stay.
         if _read(served / MANIFEST) != self._published.content():
             with ZipFile(self._archive, "w") as archive:
-                for file in (served / MANIFEST, paths.cache, paths.overview, paths.states / PURGES_SEEN):
+                for file in (
+                    served / MANIFEST,
+                    paths.cache,
+                    paths.overview,
+                    paths.phones,
+                    paths.states / PURGES_SEEN,
+                ):
                     if file.is_file():
                         archive.write(file, file.name)
         return _sha256(self._archive)

@@ -40,7 +40,9 @@ from generator._internal.publish.releases.publish_site import (
 from generator._internal.publish.releases.release_folders import files_below
 from generator._internal.publish.releases.release_notice import notice_lines
 from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
+from generator._internal.publish.releases.stricter_rules import note_phones
 from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
+from generator._internal.records.find_files import office_phones
 from generator._internal.server.copy_release import mirror_targets, put_on_branch
 from generator._internal.system.disk_errors import publish_disk_errors
 
@@ -143,6 +145,8 @@ def publish_and_report(
         BuildPaths.below(root).overview.unlink(missing_ok=True)
         print_refusal(result)
         return result
+    if options.county:
+        note_phones(BuildPaths.below(root).phones, office_phones(config, options.county))
     if isinstance(result, UnchangedSite):
         _print_unchanged(result, target)
     else:

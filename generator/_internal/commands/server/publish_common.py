@@ -10,6 +10,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.commands.common_options import day_of_lists, effective_date
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.proved_authors import known_pushes
@@ -26,6 +27,7 @@ from generator._internal.publish.log_file import commit_log
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishOptions, PublishResult
 from generator._internal.publish.releases.release_folders import KEEP
+from generator._internal.publish.releases.stricter_rules import stricter_digest
 from generator._internal.records.find_files import County, office_phones, walk_county
 
 _MAX_FINDINGS_LISTED = 20
@@ -73,6 +75,7 @@ def publish_options(
         ),
         day=day,
         rules_digest=ruleset_hash(phones, allowlist, today),
+        stricter_digest=stricter_digest(BuildPaths.below(config.root).phones, phones, allowlist, today),
         signer=_signer(config.root, key, signs),
         tsa_url=tsa_url,
         keep=keep,

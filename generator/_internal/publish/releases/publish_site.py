@@ -73,6 +73,7 @@ from generator._internal.publish.releases.stage_release import (
     place_staged,
     stage,
 )
+from generator._internal.publish.releases.stricter_rules import carry_scans
 from generator._internal.publish.releases.village_trees import (
     TREES,
     VillageTree,
@@ -100,6 +101,7 @@ class PublishOptions:
     which account brought which commits. The villages ``dropped`` (slugs) may lose published pages.
     ``outdated`` returns the folders that were built from other records than today's, None if it cannot tell.
     A pipeline gives the roots of the villages that ``passed`` these rules, and its manifest names the rules.
+    What passed the rules of ``stricter_digest`` is not scanned again either.
     """
 
     scan: Scan
@@ -116,6 +118,7 @@ class PublishOptions:
     dropped: tuple[str, ...] = ()
     outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
     passed: frozenset[str] | None = None
+    stricter_digest: str | None = None
 
 
 @frozen
@@ -171,6 +174,8 @@ def publish_site(
     with file_lock(target / LOCK, options.waiting):
         log_step(_("比较记录和公开日志"))
         served = current_release(target)
+        if served and options.stricter_digest:
+            carry_scans(served, options.stricter_digest, options.rules_digest)
         stored_log = open_log(config.root, served)
         log = with_erasures(config, stored_log, moment, manifest, served, options.pushes)
         git_tree = committed_tree(config.settings.content)

@@ -87,17 +87,18 @@ def place_release(target: Path, folder: Path, rules: str) -> Path:
         if current_release(target) == placed.resolve():
             raise SetupError(_("{folder} 正在使用").format(folder=placed))
         shutil.rmtree(placed)
-    _rules_file(placed).write_text(rules, encoding="ascii")
+    rules_file(placed).write_text(rules, encoding="ascii")
     folder.rename(placed)
     return placed
 
 
 def read_rules(folder: Path) -> str:
     """Return the digest of the privacy rules that the release in ``folder`` passed, or ""."""
-    return _rules_file(folder).read_text(encoding="ascii") if _rules_file(folder).is_file() else ""
+    return rules_file(folder).read_text(encoding="ascii") if rules_file(folder).is_file() else ""
 
 
-def _rules_file(folder: Path) -> Path:
+def rules_file(folder: Path) -> Path:
+    """Return the file that ``read_rules`` reads."""
     return folder.with_name(f".rules-{folder.name}")
 
 
@@ -141,7 +142,7 @@ def remove_older(
     for folder in kept_releases(target):
         if folder not in remaining:
             shutil.rmtree(folder)
-            _rules_file(folder).unlink(missing_ok=True)
+            rules_file(folder).unlink(missing_ok=True)
     return remaining
 
 
