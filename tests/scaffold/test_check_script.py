@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+import yaml
 
 from generator._internal.reports.report_formats import MARKER
 from tests.support.build.compiled import with_compiled_templates
@@ -79,3 +81,23 @@ def test_a_proposal_that_oversteps_fails_and_one_comment_says_both(county: Repo)
     assert comment.count(MARKER) == 1
     assert "change-setup" in comment and "notice/2026-02-20.yaml" in comment
     assert not (county.root / "site").exists()
+
+
+@pytest.mark.parametrize("host", ["github", "gitlab"])
+def test_the_job_after_the_publication_fails_for_its_own_push_alone(county: Repo, host: str):
+    jobs = yaml.safe_load((FILES / f"{host}.yml").read_text(encoding="utf-8"))
+    if host == "github":
+        script = jobs["jobs"]["pushed"]["steps"][-1]["run"]
+    else:
+        (script,) = jobs["这次推送有没有带来错误"]["script"]
+    changed(county.root, NOTICE, ("标题: ", "标题旁: "))
+    breaking = county.commit("改坏了")
+    written(county.root, "README.md", "说明\n")
+    later = county.commit("别人的")
+
+    def ends(before: str, after: str) -> int:
+        given = {"SPAN": f"{before}..{after}", "CI_COMMIT_BEFORE_SHA": before, "CI_COMMIT_SHA": after}
+        given["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+        return subprocess.call(["sh", "-c", script], cwd=county.root, env=left_alone() | given)
+
+    assert (ends("main", breaking), ends(breaking, later)) == (1, 0)
