@@ -13,13 +13,13 @@ reviewers:
 """
 
 
-def test_each_village_is_listed_by_its_name(county: Path):
+def test_a_village_has_its_reviewer_and_no_section(county: Path):
     (county / "site_config/people.yaml").write_text(PEOPLE, encoding="utf-8")
 
     done = cunwu("owners", "--format", "gitlab", "--root", county)
 
     assert done.returncode == 0
-    assert "[青石村][1]\n/content/qingxi/qingshi/ @qs\n" in done.stdout
+    assert "\n/content/qingxi/qingshi/ @qs\n" in done.stdout and "[" not in done.stdout
 
 
 def test_a_place_that_is_nowhere_is_reported(county: Path):
