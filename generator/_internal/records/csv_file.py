@@ -114,7 +114,10 @@ def canonical_csv(content: bytes, schema: TableSchema, file: str = "") -> bytes:
     if isinstance(decoded, Finding):
         return content
     text, is_utf8 = decoded
-    saved = _read_saved(text, file, TableReader(schema), None)
+    reader = TableReader(schema)
+    if is_utf8 and (plain := plain_columns(text, reader)) and read_canonical(plain, file, reader):
+        return content
+    saved = _read_saved(text, file, reader, None)
     if _has_error(saved.findings) or (is_utf8 and saved.is_canonical):
         return content
     return format_csv([saved.columns, *zip(*saved.columns.values(), strict=True)]).encode()
