@@ -59,3 +59,15 @@ def test_a_village_is_examined_once_and_rendered_twice_only_where_the_log_shows(
         push(county)
     (county.root / SEPTEMBER).unlink()
     push(county)
+
+
+def test_a_whole_build_repairs_a_page_although_only_the_log_has_grown(tmp_path: Path):
+    county = ShownCounty(tmp_path)
+    county.begin()
+    county.write(SEPTEMBER, HEAD + ENTRY)
+    county.publish()
+    county.write("site/qingshi/index.html", "坏了")
+
+    county.run("build", "--whole")
+
+    assert (county.root / "site/qingshi/index.html").read_text("utf-8") == county.served("index.html")

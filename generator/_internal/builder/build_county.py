@@ -196,7 +196,8 @@ class _Build:
             )
         )
         self.report.unchanged = len(self._county.villages) - len(jobs)
-        return jobs
+        # Without the stats of its manifest no site is trusted.
+        return [replace(job, former=replace(job.former, stats={})) for job in jobs] if is_whole else jobs
 
     def write_villages(
         self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
@@ -205,7 +206,7 @@ class _Build:
         discard_foreign_cache(self._context.templates)
         by_slug = {job.village.slug: job for job in jobs}
         # Without its inputs, a village that fails or is killed halfway gets a job again in the next build.
-        self._sites.save({slug: replace(job.former, inputs="") for slug, job in by_slug.items()})
+        self._sites.save({slug: replace(job.former, inputs="", stats={}) for slug, job in by_slug.items()})
         self._flags.forget(by_slug)
         write_bytes_atomic(str(self._paths.overview), b"")
         for done, result in enumerate(executor.run_jobs(jobs, self._context), start=1):

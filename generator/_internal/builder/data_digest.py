@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import fields, is_dataclass, replace
+from dataclasses import is_dataclass, replace
+from datetime import date
+from decimal import Decimal
 
 from generator._internal.model.table import Table
 from generator._internal.site.village_data import VillageData
 from generator._internal.system.packed_text import digest_of
+
+_PLAIN = frozenset((type(None), bool, int, str, Decimal, date))
 
 
 def data_digest(village_data: VillageData) -> str:
@@ -19,7 +23,8 @@ def data_digest(village_data: VillageData) -> str:
     known = {id(config): "", id(village_data.things): ""}
     for name, items in config.catalogue.versions.items():
         for number, item in enumerate(items):
-            known[id(item)] = known[id(item.schema)] = f"{name} {number}"
+            for place, part in enumerate((item, item.schema, *item.parts.values())):
+                known[id(part)] = f"{name} {number} {place}"
     versions = replace(village_data.versions, head=str(bool(village_data.versions.head)))
     return _text_of(replace(village_data, versions=versions), known)
 
@@ -28,18 +33,17 @@ def _text_of(value: object, known: dict[int, str]) -> str:
     """Return a text that differs for different values; ``known`` has those of shared objects, by id."""
     if id(value) in known:
         return known[id(value)]
-    if value is None or isinstance(value, (str, int)):
-        return repr(value)
     if isinstance(value, (list, tuple)):
-        return f"[{','.join([_text_of(part, known) for part in value])}]"
-    if isinstance(value, (set, frozenset)):
-        return _text_of(sorted(_text_of(part, known) for part in value), known)
+        return repr([part if type(part) in _PLAIN else _text_of(part, known) for part in value])
+    if is_dataclass(value):
+        if isinstance(value, Table):
+            # A typed cell follows from its text.
+            known[id(value.values)] = ""
+            known[id(value.texts)] = digest_of(*value.texts, *map("\0".join, value.texts.values()))
+        parts = [type(value).__name__, *[getattr(value, name) for name in value.__dataclass_fields__]]
+        return known.setdefault(id(value), digest_of(_text_of(parts, known)))
     if isinstance(value, Mapping):
-        return _text_of(list(value.items()), known)
-    if not is_dataclass(value):
-        return digest_of(value) if isinstance(value, bytes) else repr(value)
-    if isinstance(value, Table):
-        # Cells are plain values, and too many to visit singly.
-        known |= {id(cells): repr(cells) for cells in (value.values, value.texts, value.lines)}
-    parts = [type(value).__name__, *(getattr(value, field.name) for field in fields(value))]
-    return known.setdefault(id(value), digest_of(_text_of(parts, known)))
+        return _text_of([*value, *value.values()], known)
+    if isinstance(value, (set, frozenset)):
+        return repr(sorted(_text_of(part, known) for part in value))
+    return digest_of(value) if isinstance(value, bytes) else repr(value)

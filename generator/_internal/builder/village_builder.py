@@ -26,7 +26,7 @@ from generator._internal.builder.jobs import (
 )
 from generator._internal.builder.summarise_village import summary_details
 from generator._internal.builder.village_output import matches_manifest, village_files
-from generator._internal.builder.write_output import file_stat, write_files
+from generator._internal.builder.write_output import file_stat, is_unchanged, write_files
 from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.receipt_checks import read_with_receipts
@@ -119,7 +119,8 @@ class VillageBuilder:
         # The digest would slow a fresh build down, for which ``first_line`` does the same.
         rendered_from = digest.text + data_digest(village_data) if former.root else ""
         is_same = is_scanned and rendered_from == former.rendered_from
-        if is_same and matches_manifest(context.output, slug, on_disk, former.root):
+        # Its pages are trusted as those of an unchanged village are.
+        if is_same and former.stats and is_unchanged(context.output, former.stats):
             site = replace(former, source_digest=_source_digest(digest, timeline), first_line="")
             flags = self._flags(checked, timeline) if context.has_audit_site else b""
             return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, site), flags=flags)

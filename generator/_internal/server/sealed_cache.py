@@ -59,9 +59,14 @@ def sealed_in_place(clone: WorkClone) -> Iterator[None]:
 
 def _seal_in_place(paths: BuildPaths) -> str:
     """Return a server's seal: it covers what is read back from the cache without a manifest's check."""
-    read_back = (MANIFEST, "*/*.json", f"*/search/{TITLES}", f"*/*/search/{TITLES}")
-    files = [paths.cache, *(file for pattern in read_back for file in sorted(paths.site.glob(pattern)))]
-    return hashlib.sha256("".join(map(_sha256, files)).encode()).hexdigest()
+    files = [str(paths.cache), str(paths.site / MANIFEST)]
+    for top in filter(os.DirEntry.is_dir, sorted_entries(paths.site) if paths.site.is_dir() else ()):
+        inside = [entry.path for entry in sorted_entries(top.path)]
+        files += (path for path in inside if path.endswith(".json"))
+        # A language's folder has no manifest, and holds the villages once more.
+        villages = [top.path] if f"{top.path}/{MANIFEST}" in inside else [top.path, *inside]
+        files += (f"{village}/search/{TITLES}" for village in villages)
+    return hashlib.sha256("".join(map(_sha256, filter(os.path.isfile, files))).encode()).hexdigest()
 
 
 class SealedCache:
