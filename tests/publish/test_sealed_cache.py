@@ -247,7 +247,11 @@ def truncated_state(work: Path, _old: Path) -> None:
 
 def missing_and_extra_files(work: Path, _old: Path) -> None:
     (work / "site/qingxi/index.html").unlink()
-    for file in (*(work / "build/state").glob("lists/*"), work / "site/qingshi/a.html", work / "site/a.html"):
+    for file in (
+        *(work / "build/state").glob("lists/*/*"),
+        work / "site/qingshi/a.html",
+        work / "site/a.html",
+    ):
         file.write_text("多出来的文件", "utf-8")
 
 
@@ -350,7 +354,7 @@ def test_a_receipt_that_is_fetched_again_is_no_change_but_a_repaired_one_is(tmp_
 def test_no_cached_file_shows_a_listed_name(pipeline):
     files = [file for name in CACHE for file in (pipeline.work / name).rglob("*") if file.is_file()]
 
-    assert any(file.parent.name == "lists" for file in files)
+    assert any(file.parents[1].name == "lists" for file in files)
     assert not [file for file in files if LISTED[0].encode() in file.read_bytes()]
 
 

@@ -12,7 +12,7 @@ from typing import Protocol
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.builder.audit_step import AuditStep
 from generator._internal.builder.build_lock import LOCK_TIMEOUT, build_lock
-from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.build_paths import HASHED, BuildPaths
 from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.built_sites import AUDIT, NEVER_BUILT, PORTAL, BuiltSites
 from generator._internal.builder.config_cache import (
@@ -184,6 +184,8 @@ class _Build:
     def find_jobs(self, *, is_whole: bool) -> list[VillageJob]:
         """Return the villages that may have changed; after a refused publication that is every village."""
         is_whole = is_whole or not self._paths.overview.is_file()
+        if not is_whole and self._paths.overview.read_bytes() == HASHED:
+            self._context = replace(self._context, are_pages_hashed=True)
         jobs = list(
             find_changed_villages(
                 self._county,

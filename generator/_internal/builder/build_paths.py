@@ -6,6 +6,8 @@ from pathlib import Path
 
 from generator._internal.model.frozen import frozen
 
+HASHED = b"hashed"
+
 
 @frozen
 class BuildPaths:
@@ -30,7 +32,10 @@ class BuildPaths:
 
     @property
     def overview(self) -> Path:
-        """Return the empty file without which the next build hashes every page, as ``--whole`` does."""
+        """Return the file without which the next build hashes every page, as ``--whole`` does.
+
+        Whoever has just hashed them writes HASHED into it, and a build empties it.
+        """
         return self.states / "pages-trusted"
 
     @property

@@ -36,6 +36,8 @@ class BuildContext:
     writer: str = ""
     today: date | None = None
     has_audit_site: bool = True
+    # Whether each village that has its manifest was just found to match it.
+    are_pages_hashed: bool = field(default=False, kw_only=True)
     audit_step: AuditStep = field(kw_only=True)
 
     @property

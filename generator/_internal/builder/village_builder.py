@@ -99,7 +99,8 @@ class VillageBuilder:
         )
         on_disk = village_files(context.output, slug, config.settings.languages)
         is_same = _is_made_from(former, digest, timeline) and former.holds_on(context.as_of)
-        if is_same and matches_manifest(context.output, slug, on_disk, former.root):
+        is_hashed = context.are_pages_hashed and manifest_path(slug) in on_disk
+        if is_same and (is_hashed or matches_manifest(context.output, slug, on_disk, former.root)):
             flags = self._flags_alone(village, listing, timeline)
             return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, former), flags=flags)
         # Where only the log has grown, these very records have passed today's scan.

@@ -17,15 +17,16 @@ from typing import TYPE_CHECKING
 from zipfile import ZipFile
 
 from generator._internal.builder.build_lock import build_lock
-from generator._internal.builder.build_paths import BuildPaths
+from generator._internal.builder.build_paths import HASHED, BuildPaths
 from generator._internal.builder.built_sites import PORTAL, BuiltSites
 from generator._internal.builder.config_cache import cached_config, cached_villages, layout_digest
 from generator._internal.builder.forget_purged import PURGES_SEEN
 from generator._internal.builder.jobs import manifest_path
 from generator._internal.builder.portal.page_groups import recorded_groups
+from generator._internal.builder.village_output import manifest_at
 from generator._internal.builder.write_output import require_own_output
 from generator._internal.model.manifest import NAME as MANIFEST
-from generator._internal.model.manifest import RULES, Manifest, sound_manifest
+from generator._internal.model.manifest import RULES, UNBUILT, Manifest, sound_manifest
 from generator._internal.model.site import TITLES
 from generator._internal.model.village import Village
 from generator._internal.privacy.allowlist import load_allowances, ruleset_hash
@@ -80,13 +81,15 @@ class SealedCache:
             if folder.is_symlink() or folder.is_file():
                 folder.unlink()
             folder.mkdir(parents=True, exist_ok=True)
+        # The roots of the villages whose encrypted pages proved sound.
+        self._unlocked: set[str] = set()
         self._published = self._unpack(*committed_seal(root))
         with open_database(paths.cache) as cache:
             loaded = cached_config(root, cache, before := racy_threshold())
             self._config = loaded.config
             self._county = cached_villages(loaded, cache, layout_digest(loaded, before))
             self._restore_pages(BuiltSites(cache))
-        remove_file(self._locked)
+        paths.overview.write_bytes(HASHED)
 
     def _unpack(self, seal: str, logged_root: str) -> Manifest:
         for path in set(self._paths.states.iterdir()) - {self._archive, self._locked}:
@@ -107,11 +110,10 @@ class SealedCache:
         sound = set(_prune(str(site), "", expected))
         for village, manifest in villages:
             lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
+            root_hash = sites.get(village.slug).root
             # A village without its manifest is built again.
-            if not lacking or self._unlock(village, lacking):
-                (site / manifest_path(village.slug)).write_bytes(
-                    manifest.content(sites.get(village.slug).root)
-                )
+            if not lacking or self._unlock(village, root_hash, lacking):
+                (site / manifest_path(village.slug)).write_bytes(manifest.content(root_hash))
         for name in (PORTAL, *(village.slug for village, _manifest in villages)):
             for path, (_size, time) in sites.get(name).stats.items():
                 with suppress(OSError):
@@ -133,13 +135,22 @@ class SealedCache:
                 key.update(content)
         return AESGCM(key.digest())
 
-    def _unlock(self, village: Village, files: Mapping[str, str]) -> bool:
+    def _lock(self, village: Village, root_hash: str, served: Path) -> None:
+        files = _manifest_with(root_hash, served / manifest_path(village.slug)).files
+        if withheld := [path for path in files if not os.access(f"{self._paths.site}/{path}", os.F_OK)]:
+            cipher, folder = self._cipher(village), self._locked / root_hash
+            folder.mkdir(parents=True)
+            for path in withheld:
+                nonce, packed = os.urandom(_NONCE), zlib.compress(_read(served / path), 1)
+                (folder / files[path]).write_bytes(nonce + cipher.encrypt(nonce, packed, None))
+
+    def _unlock(self, village: Village, root_hash: str, files: Mapping[str, str]) -> bool:
         """Put back the withheld ``files``, and return whether each has its SHA-256."""
         from cryptography.exceptions import InvalidTag
 
         cipher = self._cipher(village)
         for path, digest in files.items():
-            locked, file = _read(self._locked / f"{village.slug}-{digest}"), self._paths.site / path
+            locked, file = _read(self._locked / root_hash / digest), self._paths.site / path
             try:
                 content = zlib.decompress(cipher.decrypt(locked[:_NONCE], locked[_NONCE:], None))
             except (InvalidTag, ValueError, zlib.error):
@@ -148,6 +159,7 @@ class SealedCache:
                 return False
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(content)
+        self._unlocked.add(root_hash)
         return True
 
     def passed_on(self, day: date) -> Manifest | None:
@@ -169,28 +181,23 @@ class SealedCache:
     def seal(self, served: Path) -> str:
         """Return the seal, after keeping the pages of ``served`` that site/ withholds, encrypted."""
         paths = self._paths
-        self._locked.mkdir()
         with open_database(paths.cache, read_only=True) as cache:
             sites = BuiltSites(cache)
-        for village, manifest in self._villages(sites):
-            withheld = [path for path in manifest.files if not os.access(f"{paths.site}/{path}", os.F_OK)]
+        villages = {sites.get(village.slug).root: village for village in self._county.villages}
+        for folder in list(self._locked.glob("*")):
+            if folder.name in self._unlocked and folder.name in villages:
+                del villages[folder.name]
+            else:
+                remove_file(folder)
+        unbuilt = manifest_at(served / MANIFEST).named(UNBUILT)
+        for root_hash, village in villages.items():
             # Pages that stay from an earlier release may show lists that the key does not cover.
-            if withheld and _read(served / manifest_path(village.slug)) == manifest.content():
-                cipher = self._cipher(village)
-                for path in withheld:
-                    nonce, packed = os.urandom(_NONCE), zlib.compress(_read(served / path), 1)
-                    locked = self._locked / f"{village.slug}-{manifest.files[path]}"
-                    locked.write_bytes(nonce + cipher.encrypt(nonce, packed, None))
+            if village.slug not in unbuilt:
+                self._lock(village, root_hash, served)
         # Without a new line there is no commit, so the archive of the last one must stay.
         if _read(served / MANIFEST) != self._published.content():
             with ZipFile(self._archive, "w") as archive:
-                for file in (
-                    served / MANIFEST,
-                    paths.cache,
-                    paths.overview,
-                    paths.phones,
-                    paths.states / PURGES_SEEN,
-                ):
+                for file in (served / MANIFEST, paths.cache, paths.phones, paths.states / PURGES_SEEN):
                     if file.is_file():
                         archive.write(file, file.name)
         return _sha256(self._archive)
