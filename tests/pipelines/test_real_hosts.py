@@ -168,6 +168,7 @@ def test_two_clerks_behind_a_broken_main_are_published_and_only_the_breaking_pus
     # One run publishes both.
     merge(gitea, f"{api}/pulls/1")
     merge(gitea, f"{api}/pulls/2")
+    wait_for_run_of_main(gitea, api)
     done = runner.work()
     assert done.returncode == 0, done.stdout
     for clerk in clerks:
@@ -185,6 +186,16 @@ def merge(gitea: Gitea, request: str) -> None:
                 raise
             time.sleep(0.5)
     raise TimeoutError(request)
+
+
+def wait_for_run_of_main(gitea: Gitea, api: str) -> None:
+    """Wait until the newest push has its run: that cancels the one before, also in a runner's hands."""
+    tip = json.loads(gitea.get(f"{api}/branches/main"))["commit"]["id"]
+    for _try in range(120):
+        if tip in (run["head_sha"] for run in json.loads(gitea.get(f"{api}/actions/runs"))["workflow_runs"]):
+            return
+        time.sleep(0.5)
+    raise TimeoutError(tip)
 
 
 def preview_of(gitea: Gitea, name: str) -> ZipFile:
