@@ -78,6 +78,7 @@ def test_everybody_is_known_by_name_and_by_account(tmp_path: Path):
     people = load_staff(tmp_path)
 
     assert [one.role for one in people.named("bzy")] == ["报账员"]
+    assert people.named("BZY") == people.named("bzy")
     assert people.named("@bzy") == people.named("org/team") == people.named("bzy")
     assert people.named("nobody") == ()
     assert (people.keeps("admin"), people.keeps("bzy")) == (True, False)

@@ -56,9 +56,9 @@ class People:
 
     def named(self, user: str) -> tuple[Person, ...]:
         """Return every entry of ``user``, who is known by name or by an account of the code host."""
-        account = user.removeprefix("@")
+        account = user.removeprefix("@").lower()  # no code host minds the case
         everybody = (*self.editors, *self.reviewers, *self.keepers)
-        return tuple(person for person in everybody if person.name == user or account in person.accounts)
+        return tuple(one for one in everybody if one.name == user or account in map(str.lower, one.accounts))
 
     def keeps(self, user: str) -> bool:
         """Return whether ``user`` may change schemas and settings."""

@@ -59,7 +59,7 @@ def names_in(entries: Entries) -> set[str]:
     """Return the names of all persons, accounts and keys."""
     people = [entry.person for entry in entries if entry.person]
     principals = [entry.principals.strip('"') for entry in entries if entry.line]
-    names = {name for person in people for name in (person.name, *person.accounts)}
+    names = {name.lower() for person in people for name in (person.name, *person.accounts)}
     return names | {name for word in principals for name in word.split(",")}
 
 
