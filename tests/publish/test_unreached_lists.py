@@ -13,8 +13,7 @@ from generator._internal.commands.common_options import TERMINAL, effective_date
 from generator._internal.commands.server.deploy import JobVerbs
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
-from generator._internal.model.shown_records import UNREACHED_NOTE
-from generator._internal.server.deploy_county import DeployJob, deploy_county
+from generator._internal.server.deploy_county import PROBLEMS_NOTE, DeployJob, deploy_county
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
@@ -28,7 +27,7 @@ LATER_ROWS = "content/qingxi/qingshi/subsidy/2026Q1--elderly.csv"
 class Publisher(HookedServer):
     """One list is on display until 2026-10-05, one until 2026-10-25; a ledger has a receipt."""
 
-    def deploy(self, road: str, address: str = "lists") -> tuple[Outcome, int]:
+    def deploy(self, road: str, address: str = "lists", *, is_scheduled: bool = False) -> tuple[Outcome, int]:
         self.commit()
         fresh = {"server": (), "gitea": ("private", "county/receipts")}
         for name in fresh.get(road, (*fresh["gitea"], "srv/www")):
@@ -41,6 +40,7 @@ class Publisher(HookedServer):
             is_server=road == "server",
             is_pipeline=road != "server",
             is_staged=road == "staged",
+            is_scheduled=is_scheduled,
         )
         return astuple(deploy_county(job, JobVerbs(job), TERMINAL))
 
@@ -86,12 +86,13 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     assert county.deploy(road, "gone") == (Outcome.KEPT, code)
     assert county.shows() == (False, stays, stays) and "公示期已满" in county.page(EARLIER)
     assert stays or "姓名暂时显示不了" in county.page(LATER)
-    assert "令牌过期" in capsys.readouterr().err and (county.root / UNREACHED_NOTE).is_file()
+    assert "令牌过期" in capsys.readouterr().err
+    assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")
     assert county.told() == []
     county.verify()
 
     assert county.deploy(road)[1] == 0
-    assert county.shows() == (False, True, True) and not (county.root / UNREACHED_NOTE).exists()
+    assert county.shows() == (False, True, True) and not (county.root / PROBLEMS_NOTE).exists()
     assert county.told() == [] and "没有公开以后又改过的" in county.page("qingshi/corrections/index.html")
     county.verify()
 
@@ -124,3 +125,16 @@ def test_a_list_that_was_deleted_meanwhile_is_reported_once_that_is_known(county
     county.deploy("staged")
 
     assert [(kind, money) for _title, kind, money in county.told()] == [("整份撤下", "250.00")]
+
+
+@pytest.mark.parametrize("road", ["staged", "gitea"])
+def test_a_broken_commitment_turns_only_the_scheduled_run_red(county: Publisher, road: str):
+    lists, note = Repo(county.folder / "lists"), county.root / PROBLEMS_NOTE
+    lists.write(LATER_ROWS, PERSONS.replace("2.00,月,50.00,100", "4.00,月,50.00,200").encode())
+    lists.commit("改动")
+
+    assert county.deploy(road, is_scheduled=True) == (Outcome.UNVERIFIED, 0)
+    assert "核对没有通过" in note.read_text("utf-8")
+
+    shutil.rmtree(county.root / "build/state")
+    assert county.deploy(road) == (Outcome.UNVERIFIED, 0) and not note.exists()

@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.shown_records import UNREACHED_NOTE
 from generator._internal.scaffold.template_files import template_text
+from generator._internal.server.deploy_county import PROBLEMS_NOTE
 from tests.support.git.repositories import Repo
 from tests.support.web_answers import answering
 
@@ -25,11 +25,20 @@ OLD, NEW, NEWER = b"1\n", b"1\n2\n", b"1\n2\n3\n"
         ([NEW], "", True, (0, "已经有这次的发布")),
         ([OLD, NEWER], "", True, (0, "已经有这次的发布")),
         ([NEW], "令牌过期", True, (1, "令牌过期")),
-        ([OLD, OLD], "令牌过期", True, (0, "gh workflow run")),
+        ([OLD, OLD], "", True, (0, "gh workflow run")),
+        ([OLD, OLD], "核对没有通过", True, (1, "gh workflow run")),
         ([OLD, OLD], "", False, (3, "还没有换上")),
         ([b"<html>", b""], "", False, (0, "::warning::")),
     ],
-    ids=["served", "late and overtaken", "no lists", "repeated commit", "stale again", "behind a login"],
+    ids=[
+        "served",
+        "late and overtaken",
+        "no lists",
+        "repeated commit",
+        "repeated and unverified",
+        "stale again",
+        "behind a login",
+    ],
 )
 def test_github_s_last_step(tmp_path: Path, logs, note: str, has_logged: bool, expected: tuple[int, str]):
     answers = iter(logs)
@@ -44,7 +53,7 @@ def test_github_s_last_step(tmp_path: Path, logs, note: str, has_logged: bool, e
     repo.write(f"public/{LOG}", NEW)
     repo.commit("登记")
     if note:
-        repo.write(UNREACHED_NOTE, note.encode())
+        repo.write(PROBLEMS_NOTE, note.encode())
     step = yaml.safe_load(template_text("github.yml"))["jobs"]["publish"]["steps"][-1]
     began_at = "0" * 40 if has_logged else repo.git("rev-parse", "HEAD").strip()
 

@@ -43,6 +43,8 @@ from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
 from generator._internal.system.file_lock import file_lock
 
+# Below a county's root: what turns a pipeline red in its last step, once the site is deployed.
+PROBLEMS_NOTE = "build/problems"
 # Findings that a new copy of the pages repairs.
 _DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
 
@@ -118,6 +120,7 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
             sealed_in_place(clone) if job.is_server else nullcontext(),
         ):
             _update_clone(job, clone)
+            (job.root / PROBLEMS_NOTE).unlink(missing_ok=True)
             job.target.mkdir(parents=True, exist_ok=True)
             try:
                 run.publish(clone)
@@ -191,8 +194,9 @@ class _Deployment:
                 self.note(Outcome.KEPT, self._lists_problem)
             elif manifest_in(current_release(job.target)).named(KEPT):
                 self.note(Outcome.KEPT, _("有的网页还是以前的样子，见上面：请改好再推送"))
-        # A code host would not deploy after a failure; there ci/served.sh fails for the note.
-        if self._lists_problem and not job.is_staged:
+        if self._lists_problem and job.is_staged:
+            self.fail_after_deploying(self._lists_problem)
+        elif self._lists_problem:
             self._fail()
         seal = self._close_cache(self._cache) if self._cache else ""
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
@@ -231,6 +235,15 @@ class _Deployment:
         self.console.warn(message.format(reason=reason))
         if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
             self._fail()
+        elif self.job.is_scheduled and outcome is Outcome.UNVERIFIED:
+            self.fail_after_deploying(message.format(reason=reason))
+
+    def fail_after_deploying(self, problem: str) -> None:
+        """Leave ``problem`` to the pipeline's last step: a code host deploys only after exit code 0."""
+        note = self.job.root / PROBLEMS_NOTE
+        note.parent.mkdir(exist_ok=True)
+        with note.open("a", encoding="utf-8") as file:
+            file.write(f"{problem}\n")
 
     def _fail(self) -> None:
         self.exit_code = self.exit_code or 1
@@ -264,7 +277,7 @@ class _Deployment:
             )
             self.console.warn(self._lists_problem)
             note.parent.mkdir(exist_ok=True)
-            note.write_text(f"{self._lists_problem}\n", "utf-8")
+            note.touch()
 
     def _open_cache(self, clone: WorkClone) -> str:
         """Return the commit up to which a pipeline's earlier runs examined all under today's rules, or ""."""

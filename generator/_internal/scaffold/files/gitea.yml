@@ -99,6 +99,7 @@ jobs:
           rm -rf "$kept"
           sh ci/publish.sh "${TARGET:-/srv/cunwu}"
           mkdir -p "$kept" && mv site build/state "$kept" || :
+          [ ! -f build/problems ] # 已经发布，但要有人处理，见上面
       - name: 这次推送有没有带来错误（其余的已经发布）
         if: github.event_name == 'push'
         env:

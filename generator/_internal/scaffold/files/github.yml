@@ -143,6 +143,7 @@ jobs:
           if [ $code -eq 3 ] && [ "$(git rev-parse HEAD)" != "$GITHUB_SHA" ]; then
             gh workflow run "$GITHUB_WORKFLOW" --ref main
             echo "::warning::网站还没有换上，已经自动再运行一次"
+            [ ! -f build/problems ] # 再运行的那一次不一定查得到
           elif [ $code -eq 2 ]; then
             echo "::warning::读不到网站，没有核对"
           else

@@ -86,7 +86,7 @@ pages:
       size=$(du -sm public | cut -f 1); [ "$size" -lt 90 ] ||
       echo "网站有 $size MB：GitLab 默认最多收 100 MB，请管理员放宽，或改用自己的服务器"
   artifacts:
-    paths: [public, build/lists-unreached] # 后一个只在取不到名单时才有
+    paths: [public, build/problems] # 后一个只在发布留下问题时才有
     access: developer # 里面有正在公示的名单：只给开发者看，一天后删去；网站照常公开
     expire_in: 1 day
 核对上线的网站:

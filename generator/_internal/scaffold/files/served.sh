@@ -29,8 +29,8 @@ case $code in
     2) echo "读不到 $address 上的公开日志，不知道上线了没有：请打开看一看" >&2 ;;
     3) echo "平台还没有换上这次的网站，期满的名单可能还在上面：流水线要再运行一次" >&2 ;;
 esac
-if [ -f build/lists-unreached ]; then
-    cat build/lists-unreached >&2
+if [ -f build/problems ]; then
+    cat build/problems >&2
     [ $code -eq 3 ] || code=1
 fi
 exit $code
