@@ -31,6 +31,11 @@ class BuildPaths:
         return self.states / "cache.sqlite"
 
     @property
+    def templates(self) -> Path:
+        """Return the folder of compiled templates."""
+        return self.states / "templates"
+
+    @property
     def overview(self) -> Path:
         """Return the file without which the next build hashes every page, as ``--whole`` does.
 

@@ -35,7 +35,7 @@ def _text_of(value: object, known: dict[int, str]) -> str:
         return known[id(value)]
     if isinstance(value, (list, tuple)):
         return repr([part if type(part) in _PLAIN else _text_of(part, known) for part in value])
-    if is_dataclass(value):
+    if is_dataclass(value) and not isinstance(value, type):
         if isinstance(value, Table):
             # A typed cell follows from its text.
             known[id(value.values)] = ""

@@ -49,9 +49,10 @@ _NONCE = 12
 def sealed_in_place(clone: WorkClone) -> Iterator[None]:
     """Start a server's build from nothing unless its cache is as the last such block left it."""
     paths = BuildPaths.below(clone.root)
-    if paths.cache.exists() and clone.note(_NOTE) != _seal_in_place(paths):
+    if paths.states.exists() and clone.note(_NOTE) != _seal_in_place(paths):
         with build_lock(paths.states):
             delete_database(paths.cache)
+            remove_file(paths.templates)
     try:
         yield
     finally:
@@ -60,7 +61,7 @@ def sealed_in_place(clone: WorkClone) -> Iterator[None]:
 
 def _seal_in_place(paths: BuildPaths) -> str:
     """Return a server's seal: it covers what is read back from the cache without a manifest's check."""
-    files = [str(paths.cache), str(paths.site / MANIFEST)]
+    files = [str(paths.cache), str(paths.site / MANIFEST), *sorted(map(str, paths.templates.rglob("*")))]
     for top in filter(os.DirEntry.is_dir, sorted_entries(paths.site) if paths.site.is_dir() else ()):
         inside = [entry.path for entry in sorted_entries(top.path)]
         files += (path for path in inside if path.endswith(".json"))
