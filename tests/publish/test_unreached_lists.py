@@ -14,7 +14,9 @@ from generator._internal.commands.server.deploy import JobVerbs
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.server.deploy_county import PROBLEMS_NOTE, DeployJob, deploy_county
+from generator._internal.server.shown_private import lacks_what_was_shown
 from tests.support.build.compiled import with_compiled_templates
+from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
@@ -36,7 +38,7 @@ class Publisher(HookedServer):
             self.root,
             self.www,
             effective_date(None, None),
-            lists_address=str(self.folder / address),
+            lists_address=address and str(self.folder / address),
             is_server=road == "server",
             is_pipeline=road != "server",
             is_staged=road == "staged",
@@ -49,7 +51,7 @@ class Publisher(HookedServer):
         return LISTED[0] in self.page(EARLIER), LISTED[0] in self.page(LATER), has_receipt
 
 
-def _make(folder: Path) -> None:
+def _unpublished(folder: Path) -> Publisher:
     county, lists = Publisher(folder), Repo(folder / "lists")
     county.make()
     county.write(LIST.replace("Q2", "Q1"), PERSONS)
@@ -68,6 +70,11 @@ def _make(folder: Path) -> None:
     lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
     with_compiled_templates(county.root)
+    return county
+
+
+def _make(folder: Path) -> None:
+    county = _unpublished(folder)
     assert county.deploy("staged") == (Outcome.PUBLISHED, 0)
     assert county.shows() == (True, True, True)
 
@@ -78,15 +85,21 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Publisher:
 
 
 @pytest.mark.parametrize(
-    ("road", "code", "stays"), [("staged", 0, False), ("gitea", 1, True), ("server", 1, True)]
+    ("road", "address", "code", "stays"),
+    [
+        ("staged", "gone", 0, False),
+        ("staged", "", 0, False),
+        ("gitea", "gone", 1, True),
+        ("server", "gone", 1, True),
+    ],
 )
-def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, code, stays):
+def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, address, code, stays):
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 
-    assert county.deploy(road, "gone") == (Outcome.KEPT, code)
+    assert county.deploy(road, address) == (Outcome.KEPT, code)
     assert county.shows() == (False, stays, stays) and "公示期已满" in county.page(EARLIER)
     assert stays or "姓名暂时显示不了" in county.page(LATER)
-    assert "令牌过期" in capsys.readouterr().err
+    assert ("令牌过期" if address else "没有 CUNWU_PRIVATE") in capsys.readouterr().err
     assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")
     assert county.told() == []
     county.verify()
@@ -97,10 +110,11 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.verify()
 
 
-def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher, capsys):
+@pytest.mark.parametrize("address", ["gone", ""])
+def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher, capsys, address):
     logged = county.last_line()
 
-    assert county.deploy("staged", "gone") == (Outcome.NOT_PUBLISHED, 1)
+    assert county.deploy("staged", address) == (Outcome.NOT_PUBLISHED, 1)
     assert county.last_line() == logged and "没有名单要撤下" in capsys.readouterr().err
 
 
@@ -138,3 +152,50 @@ def test_a_broken_commitment_turns_only_the_scheduled_run_red(county: Publisher,
 
     shutil.rmtree(county.root / "build/state")
     assert county.deploy(road) == (Outcome.UNVERIFIED, 0) and not note.exists()
+
+
+@pytest.mark.parametrize("lost", ["private", "county/receipts"])
+def test_lists_alone_or_receipts_alone_need_their_repository(county: Publisher, lost: str):
+    lists = county.folder / "private/content"
+    assert not lacks_what_was_shown(county.root, lists)
+
+    shutil.rmtree(county.folder / lost)
+
+    assert lacks_what_was_shown(county.root, lists)
+
+
+def test_a_county_that_never_showed_any_needs_no_address(tmp_path: Path, capsys):
+    county = _unpublished(tmp_path)
+
+    assert [county.deploy("staged", "") for _run in range(2)] == [
+        (Outcome.PUBLISHED, 0),
+        (Outcome.UNCHANGED, 0),
+    ]
+    assert not (county.root / PROBLEMS_NOTE).exists() and "取不到" not in capsys.readouterr().err
+
+
+def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publisher, capsys):
+    county.edit(f"{NEIGHBOUR}/finance/2026-08.csv", "修剪竹林", "修剪果树")
+
+    county.deploy("staged")
+
+    said = capsys.readouterr().out
+    assert "备好（日志第 2 条）" in said and "日志校验值" in said
+    assert [words for words in ("新增", "有变动的网站", "根目录") if words in said] == []
+
+
+@pytest.mark.parametrize("address", ["gone", "lists"])
+def test_an_auditor_s_clone_reproduces_the_site_and_invents_no_correction(
+    county: Publisher, tmp_path: Path, address: str
+):
+    county.edit(COUNTY, "2026-09-25", "2026-10-06")
+    county.deploy("staged", address)
+    clone = tmp_path / "county"
+    county.git("clone", "--quiet", ".", str(clone))
+    with_compiled_templates(clone)
+
+    done = cunwu("reproduce", "HEAD", county.www / "current", "--workers", "1", cwd=clone)
+    cunwu("build", "--workers", "1", cwd=clone)
+
+    assert done.returncode == 0, done.stdout
+    assert "没有公开以后又改过的" in (clone / "site/qingshi/corrections/index.html").read_text("utf-8")

@@ -23,9 +23,17 @@ from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.manifest import Manifest, ManifestError, read_manifest
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
 from generator._internal.model.receipt import stored_name
 from generator._internal.model.shown_records import NAME as SHOWN
-from generator._internal.model.shown_records import ShownVillage, read_shown
+from generator._internal.model.shown_records import (
+    UNREACHED_NOTE,
+    ShownVillage,
+    has_unreached,
+    read_shown,
+    shown_after,
+)
 from generator._internal.publish.private_pages import differs_by_lists, is_list_file
 from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
@@ -112,8 +120,12 @@ def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, curren
     """
     settings = load_settings(checkout, needs_private=False)
     private, receipts = settings.private_content, settings.receipts
+    is_unreached = _was_built_in_outage(site)
+    if is_unreached and (note := checkout / UNREACHED_NOTE).resolve().is_relative_to(temp_folder):
+        note.parent.mkdir(exist_ok=True)
+        note.touch()
     if private is not None and private.resolve().is_relative_to(temp_folder) and not private.exists():
-        if current.private_content is not None and current.private_content.is_dir():
+        if not is_unreached and current.private_content is not None and current.private_content.is_dir():
             shutil.copytree(current.private_content, private, ignore=shutil.ignore_patterns(".git"))
         else:
             private.mkdir(parents=True)
@@ -126,6 +138,12 @@ def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, curren
             destination = receipts / stored_name(digest, kind)
             destination.parent.mkdir(parents=True, exist_ok=True)
             destination.write_bytes((site / path).read_bytes())
+
+
+def _was_built_in_outage(site: Path) -> bool:
+    """Return whether the log of ``site`` says that it was built without the lists' repository."""
+    entries = read_log((site / LOG).read_bytes())[0] if (site / LOG).is_file() else ()
+    return has_unreached(shown_after(entry.shown for entry in entries))
 
 
 def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebuilt: Path) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -11,7 +11,12 @@ from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE, Receipt, Stored, read_receipts
-from generator._internal.model.resource import Package, Publication, RegisterKind, Resource
+from generator._internal.model.resource import (
+    Package,
+    Publication,
+    RegisterKind,
+    Resource,
+)
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import VillageFiles
@@ -72,6 +77,12 @@ def read_with_receipts(
     """Return the village's package and the stored state of each receipt that it names."""
     store = store_of(config.settings)
     return check_receipts(package_reader.read_package(village, listing), config, partial(look_up, store))
+
+
+def named_receipts(resource: Resource, lines: Sequence[Publication], digests: Iterable[str]) -> list[str]:
+    """Return those of ``digests`` that a table or its ``lines`` of the register name, in order."""
+    named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
+    return sorted(one for one in digests if one in named or any(one in line.receipts for line in lines))
 
 
 def check_receipts(

@@ -103,8 +103,8 @@ class CountyConfig:
 
     @property
     def are_lists_unreached(self) -> bool:
-        """Return whether the last publication from this clone could not reach the lists' repository."""
-        return (self.root / UNREACHED_NOTE).is_file()
+        """Return whether this clone has no lists' repository, or its last publication could not reach it."""
+        return self.settings.is_public_only or (self.root / UNREACHED_NOTE).is_file()
 
     def display_path(self, path: Path) -> str:
         """Return the display path that findings use: relative to the root or a content root's parent."""

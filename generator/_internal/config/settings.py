@@ -150,6 +150,15 @@ class Settings:
     lists_folder: Path | None = None
     requires_register: bool = True
 
+    @property
+    def is_public_only(self) -> bool:
+        """Return whether the county may have lists of which this clone knows nothing."""
+        if self.lists_folder is None or not self.lacks_lists:
+            return False
+        # A server keeps an empty folder for the lists' clone until it is sent any.
+        clone = self.lists_folder.parent
+        return not clone.is_dir() or any(clone.iterdir())
+
 
 def lists_folder(root: Path) -> Path | None:
     """Return the folder of the lists, be it missing; None where ``root`` has no valid settings."""

@@ -125,3 +125,8 @@ def shown_after(changes: Iterable[ShownChanges]) -> dict[str, dict[str, str]]:
         for folder, records in state.items()
     }
     return {folder: records for folder, records in current.items() if records}
+
+
+def has_unreached(shown: Mapping[str, Mapping[str, str]]) -> bool:
+    """Return whether a village in the result of ``shown_after`` lacks what the lists' repository holds."""
+    return any(UNREACHED in read_aspects(records.get(VILLAGE, "")) for records in shown.values())

@@ -21,7 +21,7 @@ from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import try_git
 from generator._internal.messages import _
-from generator._internal.model.finding import HaltError
+from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
@@ -270,11 +270,20 @@ class _Deployment:
                 ):
                     self.console.warn(notice)
         except _StepError:
-            # Expired lists must come down all the same.
             self._lists_problem = _(
                 "取不到名单的仓库：可能是 CUNWU_PRIVATE 里的令牌过期了，请换一个再运行；"
                 "也可能是连不上，或它的历史接不上"
             )
+        if job.is_pipeline and not job.lists_address:
+            from generator._internal.server.shown_private import lacks_what_was_shown
+
+            with suppress(SetupError):  # the build reports it
+                if lacks_what_was_shown(job.root, lists):
+                    self._lists_problem = _(
+                        "取不到名单的仓库：本县公开过名单或票据，这次运行却没有 CUNWU_PRIVATE，请设好再运行"
+                    )
+        # Expired lists must come down all the same.
+        if self._lists_problem:
             self.console.warn(self._lists_problem)
             note.parent.mkdir(exist_ok=True)
             note.touch()

@@ -12,6 +12,7 @@ from generator._internal.git.run_git import git_error_message, git_output, git_t
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.publication_log import PURGES
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
 
 # What was pushed is plain files: it makes no link and runs no hook.
 _PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
@@ -45,8 +46,8 @@ def fetch_lists(root: Path, lists: Path, *, address: str, branch: str, is_server
         if address:
             is_local = os.path.isdir(root / address)  # noqa: PTH112 (no error for a long token)
             _follow(top, str(root / address) if is_local else address, branch)
-        elif not lists.is_dir():
-            yield _("这里没有名单的仓库，这次不显示名单（CUNWU_PRIVATE 可以指明）")
+        elif not lists.is_dir() and git_output(root, "ls-files", f"*{COMMITMENT_SUFFIX}"):
+            yield _("这里没有名单的仓库（CUNWU_PRIVATE 可以指明）")
     elif not lists.is_dir():
         notice = _("这次不显示名单：名单不能取到 {folder}，private_content 请写成 ../名称-private/content")
         yield notice.format(folder=lists)

@@ -111,7 +111,9 @@ class JobVerbs:
             only_changes=not is_whole,
             county=county,
         )
-        return publish_and_report(config, job.target, replace(options, passed=passed))
+        return publish_and_report(
+            config, job.target, replace(options, passed=passed), is_staged=job.is_staged
+        )
 
     def withhold(self, site: Path) -> bool:
         from generator._internal.commands.privacy.privacy_seal import withhold

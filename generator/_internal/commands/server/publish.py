@@ -132,7 +132,7 @@ def publish(
 
 
 def publish_and_report(
-    config: CountyConfig, target: Path, options: PublishOptions
+    config: CountyConfig, target: Path, options: PublishOptions, *, is_staged: bool = False
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
     """Publish the built site, and print and return what came of it."""
     started, root = time.monotonic(), config.root
@@ -149,6 +149,10 @@ def publish_and_report(
         note_phones(BuildPaths.below(root).phones, office_phones(config, options.county))
     if isinstance(result, UnchangedSite):
         _print_unchanged(result, target)
+    elif is_staged:
+        # The target began empty, so it tells nothing of what changes on the code host.
+        click.echo(_("网站已经备好（日志第 {number} 条），随后由平台上线").format(number=result.number))
+        print_publication(replace(result, change=replace(result.change, villages=())), options.tsa_url)
     else:
         _print_published(result, time.monotonic() - started, options.tsa_url, target)
     for line in notice_lines(result.notice, target):

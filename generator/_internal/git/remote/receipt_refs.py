@@ -130,10 +130,10 @@ def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:
     return (names[start : start + _BATCH_SIZE] for start in range(0, len(names), _BATCH_SIZE))
 
 
-def named_digests(content: Path, *, with_proposals: bool) -> set[str]:
+def named_digests(content: Path, *, with_proposals: bool, commit: str = "HEAD") -> set[str]:
     """Return the receipts that the committed records in ``content`` name, and those of other branches."""
     pattern = f"{RECEIPT_MARK}[[:cntrl:]0123456789abcdef]+"
-    text = git_output(content, "grep", "--text", "-h", "-o", "-E", pattern, "HEAD", "--", ".") or ""
+    text = git_output(content, "grep", "--text", "-h", "-o", "-E", pattern, commit, "--", ".") or ""
     if with_proposals:
         plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
         patches = git_output(content, "log", *plain, "--branches", "--not", "HEAD", "--", ".") or ""

@@ -6,7 +6,7 @@
 # 在县的仓库里运行，记录都已提交。可以设置：
 #   CUNWU          运行程序的命令，默认 cunwu
 #   CUNWU_BRANCH   主分支，默认 main
-#   CUNWU_PRIVATE  不公开名单的仓库地址，票据也从那里取；没有设置、旁边也没有，就不显示名单
+#   CUNWU_PRIVATE  不公开名单的仓库地址，票据也从那里取；公开过名单或票据的县，流水线里一定要有
 #   CUNWU_KEY      给公开日志签名的 SSH 私钥文件
 #   CUNWU_STAGED   写 1：目标文件夹只是中转，随后由平台上线（GitHub、GitLab）
 #   CUNWU_SITE_URL 网站的地址：本县没有写 site_url 时，记进仓库

@@ -17,7 +17,7 @@ from generator._internal.checks.calendar.obligations import Obligation, legal_ba
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.checks.newer_checks import is_newly_refused
 from generator._internal.checks.own_words import words_set_apart
-from generator._internal.checks.receipt_checks import receipts_of
+from generator._internal.checks.receipt_checks import named_receipts
 from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.history.corrections.register_aspects import nil_aspects, register_aspects
@@ -342,10 +342,6 @@ def _lost_receipts(village_data: VillageData, resource: Resource, lines: Sequenc
     """Return how many receipts are named and not shown, and a digest of them; "" where all are shown."""
     if resource.item.is_private or not village_data.receipts:
         return ""
-    named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
-    lost = sorted(
-        digest
-        for digest, stored in village_data.receipts.items()
-        if not stored.is_sound and (digest in named or any(digest in line.receipts for line in lines))
-    )
+    unsound = (digest for digest, stored in village_data.receipts.items() if not stored.is_sound)
+    lost = named_receipts(resource, lines, unsound)
     return f"{len(lost)}/{aspect_digest(lost)}" if lost else ""

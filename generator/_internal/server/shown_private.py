@@ -1,0 +1,83 @@
+"""Whether a county has published lists or receipts that are not on this machine."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from pathlib import Path
+
+from generator._internal.checks.receipt_checks import named_receipts
+from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.git.remote.receipt_refs import named_digests
+from generator._internal.git.run_git import git_output
+from generator._internal.history.corrections.shown_corrections import record_name
+from generator._internal.model.publication_log import NAME as LOG
+from generator._internal.model.publication_log import read_log
+from generator._internal.model.resource import Package
+from generator._internal.model.shown_records import (
+    WAITS,
+    ShownState,
+    has_unreached,
+    read_aspects,
+    shown_after,
+)
+from generator._internal.records.find_files import walk_county
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.receipt_store import look_up, store_of
+from generator._internal.records.stored_files import COMMITMENT_SUFFIX
+
+
+def lacks_what_was_shown(root: Path, lists: Path) -> bool:
+    """Return whether the logged site needed more than the folder ``lists`` and the receipts here.
+
+    What was named but never shown does not count. Raises SetupError for wrong settings.
+    """
+    if not (root / LOG).is_file():
+        return False
+    changes = [entry.shown for entry in read_log((root / LOG).read_bytes())[0]]
+    config, shown = load_config(root, needs_private=False), shown_after(changes)
+    if has_unreached(shown):
+        return True
+    displayed = {
+        record.partition("/")[0]
+        for change in changes
+        for records in change.values()
+        for record, text in records.items()
+        if text
+        and record.endswith(COMMITMENT_SUFFIX)
+        and read_aspects(text).get("state") in (None, ShownState.CUT)
+    }
+    with_names = {item.name for item in config.catalogue.latest() if item.names_during != "totals"}
+    return bool(displayed & with_names and not any(lists.glob("*"))) or _lacks_receipts(config, shown)
+
+
+def _lacks_receipts(config: CountyConfig, shown: Mapping[str, Mapping[str, str]]) -> bool:
+    # The log counts only the receipts that a page lacked; those that it named are in the log's commit.
+    content, store, reader = config.settings.content, store_of(config.settings), PackageReader(config)
+    commit = git_output(config.root, "rev-list", "-1", "HEAD", "--", LOG) or "HEAD"
+    named = named_digests(content, with_proposals=False, commit=commit)
+    absent = {digest for digest in named if not look_up(store, digest).is_sound}
+    return bool(absent) and any(
+        _showed_any(reader.read_package(village), records, absent)
+        for village in walk_county(config).villages
+        if (records := shown.get(config.display_path(content / village.folder)))
+    )
+
+
+def _showed_any(package: Package, records: Mapping[str, str], digests: Collection[str]) -> bool:
+    for resource in package.resources:
+        aspects = read_aspects(records.get(record_name(resource), ""))
+        if (
+            not aspects
+            or resource.item.is_private
+            or WAITS in aspects
+            or aspects.get("state") == ShownState.HELD
+        ):
+            continue
+        lines = [
+            one for one in package.publications if (one.item, one.stem) == (resource.item.name, resource.stem)
+        ]
+        if len(named_receipts(resource, lines, digests)) > int(
+            aspects.get("receipts", "0").partition("/")[0]
+        ):
+            return True
+    return False
