@@ -75,7 +75,7 @@ def open_county(root: str | Path) -> CountyRecords:
 
     A plain clone will do: it has every record but the lists of persons.
     """
-    return CountyRecords(load_config(Path(root).resolve(), needs_private=False))
+    return CountyRecords(load_config(Path(root).resolve()))
 
 
 class FlagList(list["FlagDict"]):
@@ -196,7 +196,7 @@ class CountyRecords:
 
     def _reopen(self) -> None:
         """Forget what was read, so that no table contradicts the run that follows."""
-        self._config = load_config(self._config.root, needs_private=False)
+        self._config = load_config(self._config.root)
         self._records.clear()
         for name in ("villages", "_county", "_checker"):
             vars(self).pop(name, None)

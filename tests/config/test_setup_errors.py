@@ -40,7 +40,6 @@ def error_in(root: Path) -> SetupError:
         (SETTINGS, 'disclosure_start: "2026-01-01"\n', "", "disclosure_start"),
         (SETTINGS, "demo:", "suggested_days: 十五\ndemo:", "suggested_days"),
         (SETTINGS, "demo:", 'suggested_days: "99999999"\ndemo:', "suggested_days"),
-        (SETTINGS, "private_content: content_private", "private_content: elsewhere", "private_content"),
         (SETTINGS, "demo:", "content: nowhere\ndemo:", "content"),
         (SETTINGS, "demo:", "contacts: [农经站]\ndemo:", "contacts.0"),
         (SETTINGS, "demo:", "contacts: [{title: 农经站}]\ndemo:", "contacts.0.phone"),

@@ -62,7 +62,7 @@ def read_config(root: Path) -> LoadedConfig:
     from generator._internal.checks.registry import require_valid_checks
     from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     require_valid_checks(config.catalogue)
     own = MkDocsFile(root)
     warnings = tuple(own.warnings)
@@ -97,7 +97,7 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
     return county
 
 
-def load_county(root: Path, *, needs_private: bool = True) -> tuple[CountyConfig, County]:
+def load_county(root: Path, *, needs_private: bool = False) -> tuple[CountyConfig, County]:
     """Return configuration and villages, from the last build's cache where it is valid; raises SetupError."""
     path, before = BuildPaths.below(root).cache, racy_threshold()
     loaded = county = None

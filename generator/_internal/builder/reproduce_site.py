@@ -83,9 +83,7 @@ def reproduce_site(
         worktree(repo_root, commit, Path(temp_folder) / "county") as county,
     ):
         checkout = county / root.relative_to(repo_root)
-        _restore_private_files(
-            checkout, Path(temp_folder).resolve(), site, load_settings(root, needs_private=False)
-        )
+        _restore_private_files(checkout, Path(temp_folder).resolve(), site, load_settings(root))
         paths = BuildPaths(
             Path(temp_folder) / "site",
             Path(temp_folder) / "site-audit",
@@ -118,14 +116,14 @@ def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, curren
     Unexpired lists come from the private content folder of the ``current`` settings, if any. Receipts come
     from ``site``, where they are named by their digest. It writes only below ``temp_folder``.
     """
-    settings = load_settings(checkout, needs_private=False)
+    settings = load_settings(checkout)
     private, receipts = settings.private_content, settings.receipts
     is_unreached = _was_built_in_outage(site)
     if is_unreached and (note := checkout / UNREACHED_NOTE).resolve().is_relative_to(temp_folder):
         note.parent.mkdir(exist_ok=True)
         note.touch()
     if private is not None and private.resolve().is_relative_to(temp_folder) and not private.exists():
-        if not is_unreached and current.private_content is not None and current.private_content.is_dir():
+        if not is_unreached and current.private_content is not None and not current.lacks_lists:
             shutil.copytree(current.private_content, private, ignore=shutil.ignore_patterns(".git"))
         else:
             private.mkdir(parents=True)

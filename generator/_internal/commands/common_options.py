@@ -102,8 +102,8 @@ def settings_without_lists(root: Path) -> Settings:
     """Return the settings of a county that may lack its lists of persons, and say so where it does."""
     from generator._internal.config.settings import load_settings
 
-    settings = load_settings(root, needs_private=False)
-    if settings.private_content is not None and not settings.private_content.is_dir():
+    settings = load_settings(root)
+    if settings.lacks_lists:
         click.echo(_("这里没有名单的仓库，不查名单"), err=True)
     return settings
 

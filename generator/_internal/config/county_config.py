@@ -128,16 +128,16 @@ def mask_digits(name: str) -> str:
     return _LONG_NUMBER.sub(lambda n: (n[0][16:] if len(n[0]) == 20 else "").rjust(len(n[0]), "*"), name)
 
 
-def load_config(root: Path, *, needs_private: bool = True, rules: Path | None = None) -> CountyConfig:
+def load_config(root: Path, *, needs_private: bool = False, rules: Path | None = None) -> CountyConfig:
     """Return the configuration below ``root``; raises SetupError at the first mistake.
 
-    Without ``needs_private`` the private content folder may be missing, as it is in an auditor's clone: the
-    county is read as if it had none. Schemas and profiles are read below ``rules`` if that is given.
+    A county whose private content folder is missing is read as if it had none, unless the caller
+    ``needs_private``. Schemas and profiles are read below ``rules`` if that is given.
     """
     rules = rules or root
     settings = load_settings(root, needs_private=needs_private)
-    if settings.private_content is not None and not settings.private_content.is_dir():
-        settings = replace(settings, private_content=None, lacks_lists=True)
+    if settings.lacks_lists:
+        settings = replace(settings, private_content=None)
     catalogue = load_catalogue(rules, settings.categories)
     statutes = load_statutes(rules, settings.profile)
     workdays = load_workdays(rules)

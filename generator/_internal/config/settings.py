@@ -102,8 +102,8 @@ class Settings:
     the day of ``cunwu check``, and nothing that is published;
     ``disclosure_start`` is the first day from which periods are owed.
     ``thresholds`` are sums in 元 above which the county asks for more; what it has not set is not checked.
-    ``lacks_lists`` means that the folder of ``private_content`` is missing; that field is then None,
-    and only ``lists_folder`` names it.
+    ``lacks_lists`` means that the folder of ``private_content`` is missing; ``load_config`` then sets that
+    field to None, and only ``lists_folder`` names it.
     ``private_hosts`` are the only hosts to which the repository of ``private_content`` may be connected.
     ``demo_receipts`` is the folder of a demo county's made-up receipts, which are in git;
     ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
@@ -163,16 +163,16 @@ class Settings:
 def lists_folder(root: Path) -> Path | None:
     """Return the folder of the lists, be it missing; None where ``root`` has no valid settings."""
     try:
-        return load_settings(root, needs_private=False).lists_folder
+        return load_settings(root).lists_folder
     except SetupError:
         return None
 
 
-def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
+def load_settings(root: Path, *, needs_private: bool = False) -> Settings:
     """Return the settings in ``root/site_config/county.yaml``; raises SetupError naming file and key.
 
-    Without ``needs_private`` the private content folder may be missing, as it is for readers of public
-    records.
+    The private content folder is missing in any fresh clone. That is an error only with ``needs_private``,
+    which is for work that would otherwise lose or overlook lists: publishing, sealing, erasing.
     """
     section = load_section(root / "site_config" / "county.yaml", root)
     county = section.section("county")
@@ -196,6 +196,7 @@ def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
         check_as_of=pinned,
         root=root,
         lists_folder=root / private if private else None,
+        lacks_lists=bool(private) and not (root / private).is_dir(),
         disclosure_start=start,
         suggested_days=section.integer("suggested_days", 15),
         categories={key: categories.text(key) for key in categories.names()},
@@ -222,12 +223,9 @@ def load_settings(root: Path, *, needs_private: bool = True) -> Settings:
     _require_plausible(section, county, settings)
     if not settings.content.is_dir():
         section.fail(_("找不到这个文件夹"), "content")
-    private_root = settings.private_content
-    if needs_private and private_root is not None and not private_root.is_dir():
-        # A server keeps an empty folder for the lists' clone until it is sent any.
-        clone = private_root.parent
-        if not clone.is_dir() or any(clone.iterdir()):
-            section.fail(_("找不到这个文件夹"), "private_content")
+    if needs_private and settings.is_public_only:
+        problem = _("找不到名单的文件夹。请运行 cunwu sync 取来；县里没有名单的，建一个空的 {folder}")
+        section.fail(problem.format(folder=private), "private_content")
     return settings
 
 

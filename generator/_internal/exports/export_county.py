@@ -113,7 +113,7 @@ def export_county(
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         raise SetupError(_("{folder} 不是空文件夹").format(folder=target))
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     require_valid_checks(config.catalogue)
     require_private_root(config)
     temp_folder = target.with_name(f".{target.name}.part-{os.getpid()}")

@@ -82,7 +82,7 @@ def affected_paths(root: Path, changed: Sequence[str]) -> list[str]:
         is_below(one, SET_UP_PATHS) or one.endswith(("/village.yaml", "/township.yaml")) for one in changed
     ):
         return []
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     villages, content = walk_county(config).villages, config.settings.content
     folders: list[str] = []
     for group in (*([one] for one in villages), *([*gone, *heirs] for gone, heirs in successions(villages))):

@@ -82,7 +82,7 @@ def check_county(
     ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
     ``loaded`` holds the county's configuration and villages, if the caller has them already.
     """
-    config, county = loaded or (load_config(root, needs_private=False), None)
+    config, county = loaded or (load_config(root), None)
     require_valid_checks(config.catalogue)
     require_private_root(config)
     require_receipt_store(config)

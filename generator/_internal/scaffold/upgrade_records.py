@@ -71,7 +71,7 @@ def upgraded_config(root: Path, upgrade: Upgrade) -> CountyConfig:
                 shutil.copytree(root / folder, trial / folder, dirs_exist_ok=True)
         steps = tuple(step for step in upgrade.steps if step.path.startswith(_RULES))
         apply_upgrade(trial, replace(upgrade, steps=steps))
-        config = load_config(root, needs_private=False, rules=trial)
+        config = load_config(root, rules=trial)
     require_valid_checks(config.catalogue)
     return config
 

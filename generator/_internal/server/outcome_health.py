@@ -44,7 +44,7 @@ def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthR
     if not (server_paths.root / "site_config/county.yaml").is_file():
         return
     try:
-        config = load_config(server_paths.root, needs_private=False)
+        config = load_config(server_paths.root)
         yield from examine_named_files(server_paths, config, today)
     except SetupError as problem:
         yield HealthReading("settings", Health.BAD, _("设置有误：{problem}").format(problem=problem))

@@ -34,7 +34,7 @@ def lacks_what_was_shown(root: Path, lists: Path) -> bool:
     if not (root / LOG).is_file():
         return False
     changes = [entry.shown for entry in read_log((root / LOG).read_bytes())[0]]
-    config, shown = load_config(root, needs_private=False), shown_after(changes)
+    config, shown = load_config(root), shown_after(changes)
     if has_unreached(shown):
         return True
     displayed = {

@@ -34,7 +34,7 @@ def clear_posters(root: Path, today: date) -> Iterator[Path]:
     paths = [Path(name) for name in sorted(usual | set(notes)) if notes.get(name) != ""]
     if not (paths := [path for path in paths if path.is_file()]):
         return
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     registers = PublicationRegisters(config)
     for path in paths:
         # A file that was written over since is not ours.

@@ -161,7 +161,7 @@ def diff(
 
 
 def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     as_of = effective_date(None, config.settings.as_of)
     span, rest = asked_span(names, as_of)
     below = [path for path in (asked_path(name, root) for name in rest) if path]
@@ -169,7 +169,7 @@ def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
 
 
 def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     content = config.settings.content
     villages = {village.folder: village.name for village in walk_county(config).villages}
     with BlobReader(content) as reader:
@@ -236,7 +236,7 @@ def _renamed(config: CountyConfig, before: Snapshot, after: Snapshot) -> dict[st
 
 
 def _set_driver(root: Path, action: str) -> None:
-    content = load_settings(root, needs_private=False).content
+    content = load_settings(root).content
     if action == "uninstall":
         was_there = remove_driver(content)
         click.echo(_("已撤去，git diff 恢复原样") if was_there else _("没有设置过，不用撤"))
@@ -294,9 +294,7 @@ class SnapshotResolver:
         if not folder.is_dir() or folder.is_relative_to(self._content.resolve()):
             return None
         if (folder / "site_config" / "county.yaml").is_file():
-            return state_of_folder(
-                load_settings(folder, needs_private=False).content, self._content_display_path, name
-            )
+            return state_of_folder(load_settings(folder).content, self._content_display_path, name)
         below = folder / self._content.name
         if folder.is_relative_to(self._config.root) and not below.is_dir():
             return None

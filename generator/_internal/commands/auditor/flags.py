@@ -78,7 +78,7 @@ def flags(
     steps = [(StepKind[option.upper()], name) for option, name in ids.items() if name is not None]
     if len(steps) > 1 or (not steps and (text or by)):
         raise click.UsageError(_("--ask、--remind、--answer、--close 一次写一个；--text 和 --by 跟它一起写"))
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
     slugs = {resolve_village(county, name).slug for name in villages}

@@ -31,7 +31,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
         click.echo(_("{path} 有冲突，还没有解决").format(path=arguments[0] if arguments else ""))
         return
     old, new = _content(arguments[1]), _content(arguments[4])
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config).holding(new or old)
     changes = compare_versions(old, new, subject) or wrong_total(old, new, subject)

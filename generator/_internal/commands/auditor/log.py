@@ -29,9 +29,7 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
     if path.parent != root and root in path.parents and os.path.exists(path):  # noqa: PTH110 (any words)
         names = (path.relative_to(root).as_posix(), *names[1:])
     try:
-        found = asked_row_log(
-            " ".join(names), *load_county(root, needs_private=False), copied_histories(root)
-        )
+        found = asked_row_log(" ".join(names), *load_county(root), copied_histories(root))
     except UnknownRowError as unknown:
         click.echo(unknown, err=True)
         raise SystemExit(2) from None

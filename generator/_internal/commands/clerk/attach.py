@@ -115,7 +115,7 @@ def attach(
 ) -> None:
     """Attach ``files`` and print the outcome; exit 1 when a file must not be published."""
     require_owner(root)
-    config = load_config(root)
+    config = load_config(root, needs_private=bool(erase))
     require_receipt_store(config, is_needed=bool(files))
     if erase:
         _erase(config, erase.lower(), " ".join(reason.split()))

@@ -29,7 +29,7 @@ from generator._internal.system.atomic_write import write_atomic
 def carry(village: str | None, root: Path) -> None:
     """Carry in VILLAGE, else in the village around this folder, else in all; exit 1 if errors remain."""
     require_owner(root)
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     county, reader = walk_county(config), PackageReader(config)
     day = effective_date(None, config.settings.check_as_of)
     around = [

@@ -52,7 +52,9 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     base = config.settings.private_content if version.is_private else config.settings.content
     if base is None:
         raise click.UsageError(
-            _("「{item}」列有个人，请先在 county.yaml 写明 private_content").format(item=version.title)
+            _("「{item}」列有个人，请管理员先给这台电脑接上名单的仓库（private_content）").format(
+                item=version.title
+            )
         )
     path = stored_file(base / found_village.folder / version.name, period, *version.formats)
     if path.exists():

@@ -24,7 +24,7 @@ def clear_expired_posters(root: Path) -> None:
     from generator._internal.builder.posters.expired_posters import clear_posters
     from generator._internal.config.settings import load_settings
 
-    for path in clear_posters(root, day_of_lists(load_settings(root, needs_private=False))):
+    for path in clear_posters(root, day_of_lists(load_settings(root))):
         click.echo(_("公示期已满，删去了印有名单的张贴页：{path}").format(path=path), err=True)
 
 

@@ -68,7 +68,7 @@ def register(
     if any(hit.is_error or hit.mask for text in statement.cells.values() for hit in detect(text)):
         raise click.UsageError(_("登记簿会公开，请不要写个人信息"))
     require_owner(root)
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     found = resolve_village(walk_county(config), village)
     covered, slug = resolve_stem(period)
     version, stem = resolve_item(config.catalogue, item, covered), stem_of(covered, slug)

@@ -128,7 +128,6 @@ def check(
     below = _display_paths(paths, root)
     if fixes:
         _fix_files(root, below)
-    has_all_roots = settings.private_content is None or settings.private_content.is_dir()
     result = check_county(
         root,
         as_of=day,
@@ -136,7 +135,7 @@ def check(
         below=below,
         progress=show_pictures_read,
         # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
-        loaded=load_county(root) if below and has_all_roots else None,
+        loaded=load_county(root) if below else None,
     )
     findings = result.findings
     if validates:
@@ -164,7 +163,7 @@ def _brought(root: Path, span: str, as_of: date | None, workers: int | None) -> 
 
     pinned, unenforced = None, []
     with suppress(SetupError):  # it is among the findings
-        pinned = load_settings(root, needs_private=False).check_as_of
+        pinned = load_settings(root).check_as_of
         unenforced = list(unenforced_rules(root, is_proposed=True))
     day = effective_date(as_of, pinned)
     return brought_findings(root, *_ends(span), day=day, workers=workers or os.cpu_count() or 1) + unenforced
@@ -184,7 +183,7 @@ def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
     from generator._internal.builder.config_cache import load_county
     from generator._internal.reports.staged_check import staged_errors
 
-    config, county = load_county(found, needs_private=False)
+    config, county = load_county(found)
     folders, day = (
         {f for path in paths for f in path.parents},
         effective_date(as_of, config.settings.check_as_of),
@@ -202,7 +201,7 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     from generator._internal.config.county_config import load_config
     from generator._internal.records.fix_files import canonical_files
 
-    for file, content in canonical_files(load_config(root, needs_private=False), below):
+    for file, content in canonical_files(load_config(root), below):
         path = Path(file.path)
         write_atomic(path, content, mode=path.stat().st_mode & 0o777)
         click.echo(_("已改写成规范写法：{path}").format(path=file.display_path), err=True)

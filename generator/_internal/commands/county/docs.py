@@ -53,9 +53,7 @@ def docs(context: click.Context, target: Path) -> None:
     root = shipped_folder()
     verbs = context.find_root().command
     assert isinstance(verbs, click.Group)  # a verb is never the whole program
-    files = manual_files(
-        root, load_settings(root, needs_private=False), generated_parts(verbs), red_flag_pages()
-    )
+    files = manual_files(root, load_settings(root), generated_parts(verbs), red_flag_pages())
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
     click.echo(

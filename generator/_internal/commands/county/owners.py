@@ -27,7 +27,7 @@ from generator._internal.scaffold.engine_lock import read_lock
 @output_option
 def owners(form: str | None, root: Path, output: Path | None) -> None:
     """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     county = walk_county(config)
     people = load_staff(root)
     titles = {village.folder: village.name for village in county.villages}

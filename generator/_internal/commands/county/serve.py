@@ -66,7 +66,9 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         today=effective_date(None, None),
     )
     print_report(report, time.monotonic() - started)
-    settings = load_settings(root, needs_private=False)
+    settings = load_settings(root)
+    if settings.lacks_lists:
+        click.echo(_("这里没有名单的仓库，不查名单，网页上也不显示"), err=True)
     sources = (settings.content, settings.private_content, *(root / name for name in SET_UP_PATHS))
     return BuiltCounty(
         paths.site,

@@ -132,7 +132,7 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
 
 def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
     """Empty the derived cells of all records, or only count the files that have any."""
-    shortened = dict(shorten_county(load_config(folder, needs_private=False)))
+    shortened = dict(shorten_county(load_config(folder)))
     for path, content in shortened.items() if applies else ():
         write_atomic(folder / path, content)
     if applies:

@@ -90,7 +90,7 @@ def scan(
     county = county_around(folder.resolve())
     if county is not None:
         with suppress(SetupError):  # a county that cannot be built is scanned all the same
-            use_models(load_settings(county, needs_private=False).ocr_models)
+            use_models(load_settings(county).ocr_models)
     allowlist = load_allowances(county or folder.resolve())
     tally = Tally()
     if history or staged or pushed is not None or message is not None:

@@ -26,7 +26,7 @@ def seal(root: Path) -> None:
     from generator._internal.privacy.redact.expire_lists import commit_to_lists
     from generator._internal.records.find_files import walk_county
 
-    config = load_config(root)
+    config = load_config(root, needs_private=True)
     written = 0
     for committed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
         written += 1
@@ -55,7 +55,7 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     from generator._internal.privacy.redact.expire_lists import expire_lists
     from generator._internal.records.find_files import walk_county
 
-    config = load_config(root)
+    config = load_config(root, needs_private=True)
     day = as_of or day_of_lists(config.settings)
     if not dry_run and not config.settings.is_demo:
         # A future --as-of must not delete a list that is still due to be displayed.

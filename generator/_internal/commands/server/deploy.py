@@ -101,7 +101,7 @@ class JobVerbs:
     ) -> PublishResult | UnchangedSite | ReleaseProblems:
         job = self.job
         use_models(None)  # the build has read the pictures
-        config, county = load_county(job.root)
+        config, county = load_county(job.root, needs_private=True)
         options = publish_options(
             config,
             job.key,

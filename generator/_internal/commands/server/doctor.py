@@ -60,9 +60,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
     server_paths, now = _server_paths(folder, certificates), datetime.now(UTC)
     today = now.astimezone(CHINA).date()
     if named_files:
-        readings = list(
-            examine_named_files(server_paths, load_config(server_paths.root, needs_private=False), today)
-        )
+        readings = list(examine_named_files(server_paths, load_config(server_paths.root), today))
     else:
         readings = [*examine(server_paths, now, engine_version()), *examine_outcomes(server_paths, today)]
     if server_paths.store is not None and server_paths.target is not None and not named_files:

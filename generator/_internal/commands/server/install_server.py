@@ -260,7 +260,7 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
     if os.geteuid() != 0 or not _NGINX_FILE.parent.is_dir():
         raise SetupError(_("--name 要用 root 运行，并且先装好 nginx；别的网站服务器用 cunwu server-config"))
     has_county = (county / "site_config/county.yaml").is_file()
-    config = load_config(county if has_county else shipped_folder(), needs_private=False)
+    config = load_config(county if has_county else shipped_folder())
     options = ServerOptions(
         site=target / CURRENT,
         name=domain,

@@ -108,7 +108,7 @@ def publish(
 ) -> None:
     """Publish site/ below TARGET; exit 1 when it does not match its manifest or shows personal data."""
     mirrors = mirror_targets(address, endpoint, machine, ssh)
-    config, county = load_county(root)
+    config, county = load_county(root, needs_private=True)
     _require_branch_options(config, branch, remote, forgets=forgets)
     only_changes = only_changes and not whole
     options = publish_options(

@@ -62,7 +62,7 @@ def rollback(
     started = time.monotonic()
     require_owner(target)
     mirrors = mirror_targets(address, endpoint, machine, ssh)
-    config, county = load_county(root)
+    config, county = load_county(root, needs_private=True)
     options = publish_options(config, key=key, signs=signs, keep=keep, county=county)
     with publish_disk_errors(target):
         result = roll_back(config, target, wanted, datetime.now(UTC), options)

@@ -41,7 +41,7 @@ def connect_clones(paths: DeskPaths, root: Path) -> list[str]:
     # As on the server, pushed content is plain files.
     run_git(root, "config", "core.symlinks", "false")
     run_git(root, "checkout", "--quiet", "--force", "-B", branch, "--track", f"origin/{branch}")
-    settings = load_settings(root, needs_private=False)
+    settings = load_settings(root)
     private_sync = CarryAlong(root, settings, lists_address(root, str(paths.repository)))
     private_sync.connect()
     private_sync.send_lists(publishes=False)

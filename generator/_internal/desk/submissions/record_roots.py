@@ -82,7 +82,7 @@ class RecordRoots:
         with self._lock:
             stats = self._config_stats()
             if self._config is None or stats != self._loaded_stats:
-                config = load_config(self.root)
+                config = load_config(self.root, needs_private=True)
                 require_private_root(config)
                 # What is known of a repository's submissions is kept with its object.
                 known = {root.folder: root for root in self._record_roots if root.repository is not None}

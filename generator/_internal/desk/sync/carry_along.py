@@ -41,6 +41,7 @@ from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import PURGES
 from generator._internal.privacy.scan.private_folders import is_allowed_host, require_known_hosts
 from generator._internal.programs.restic import without_password
+from generator._internal.records.find_files import INVOICES
 from generator._internal.records.receipt_store import (
     ReceiptFolder,
     digest_of,
@@ -48,6 +49,7 @@ from generator._internal.records.receipt_store import (
     look_up,
     stored_of,
 )
+from generator._internal.records.stored_files import PARTIES_SUFFIX
 
 _ORIGIN, _TEMPORARY_REMOTE = "origin", "cunwu-lists"
 _HEADS = "refs/heads/"
@@ -72,9 +74,9 @@ class CarryAlong:
         self.has_sent = False
 
     def connect(self) -> str:
-        """Point the lists' clone at the repository beside the records; return its address if that changed.
+        """Point the lists' clone at the repository beside the records; return a remark for the user, or "".
 
-        A missing clone is made, if the county allows.
+        A missing clone is made, if the county allows. Having no such repository is normal until a list waits.
         """
         private = self._settings.private_content
         if private is None or private.resolve().is_relative_to(self._root.resolve()):
@@ -83,14 +85,17 @@ class CarryAlong:
         repo_root = self._private_repo_root()
         if repo_root is not None and git_output(repo_root, "remote"):
             return self._update_remote(repo_root)
-        has_lists = any(private.rglob("*.[cC][sS][vV]"))
-        is_missing = not private.parent.exists()
-        if repo_root is None and not is_missing:
+        why = self._why_unreachable()
+        if not why and repo_root is None and private.parent.exists():
             why = _("{folder} 不是 git 仓库").format(folder=private.parent)
-        elif not (why := self._why_unreachable()):
+        if not why:
             self._add_remote(repo_root or private.parent)
-        if why and (has_lists or is_missing):
+            return ""
+        tables = list(private.rglob("*.[cC][sS][vV]"))
+        if not all(map(_is_by_product, tables)):
             self.notes.append(_("名单没有传送：{why}").format(why=why))
+        elif tables:
+            return _("没有接上名单的仓库，经手人等不公开的资料只留在这台电脑上")
         return ""
 
     def _why_unreachable(self) -> str:
@@ -132,7 +137,7 @@ class CarryAlong:
             self.notes.append(text.format(why=why, folder=top, setting=_SEPARATE_REMOTE_KEY, **places))
             return ""
         set_remote(top, carrier.remote, self._address)
-        return without_password(self._address)
+        return _("名单和票据跟着记录，改送到 {address}").format(address=without_password(self._address))
 
     def send_lists(self, *, publishes: bool) -> None:
         """Pull and push the private repository; raises HaltError if the push is not possible."""
@@ -216,6 +221,8 @@ class CarryAlong:
                     if not is_publisher:
                         raise
             elif not is_publisher:
+                if self._settings.lacks_lists and not lists_carrier and not any(map(store.holds, referenced)):
+                    return  # a clone of the public records alone has nothing to send
                 self.notes.append(_("票据图像没有传送：连不上名单的仓库，或远端旁边没有它"))
         if lacking := sum(not store.holds(digest) for digest in referenced):
             message = _("有 {count} 张票据图像不在这台机器上：请在附票据的那台电脑上运行 cunwu sync")
@@ -296,6 +303,11 @@ def _normalised_address(top: Path, address: str) -> str:
     if host_of(address) == "" and "://" not in address:
         address = str((top / address).resolve())
     return address.removesuffix(".git")
+
+
+def _is_by_product(table: Path) -> bool:
+    """Return whether ``table`` was noted beside a ledger or a receipt, which are published without it."""
+    return table.name.endswith(PARTIES_SUFFIX) or table.parent.name == INVOICES
 
 
 def _with_digest_in(names: Iterable[str], digests: set[str]) -> list[str]:

@@ -30,7 +30,11 @@ from generator._internal.git.run_git import git_output, last_line, outside_git, 
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.server_user import require_owner
-from generator._internal.publish.verify.publication_proof import publication_proof
+from generator._internal.publish.verify.publication_proof import (
+    PublicationProof,
+    is_own_server,
+    publication_proof,
+)
 from generator._internal.system.console import Console
 
 
@@ -50,7 +54,7 @@ def sync_clone(root: Path, address: str, console: Console) -> bool:
     install_driver(repo_root, *driver_commands(root))
     _pull(repo_root, remote, tracked)
     has_new_commits = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
-    settings = load_settings(root, needs_private=False)
+    settings = load_settings(root)
     address = push_address(repo_root)
     private_sync = CarryAlong(root, settings, lists_address(repo_root, address))
     _sync_private(private_sync, console, publishes=not has_new_commits)
@@ -75,7 +79,8 @@ def sync_clone(root: Path, address: str, console: Console) -> bool:
     _pull(repo_root, remote, tracked)
     unsynced = list(left_behind(root, settings, remote))
     main = main_branch(_run_remote_git(repo_root, "ls-remote", "--symref", "--", remote, "HEAD"))
-    if upstream != main:
+    is_request = upstream != main and not is_own_server(root, address)
+    if upstream != main and not is_request:
         unsynced.append(off_main(repo_root, main))
     said = "\n".join((output, *private_sync.server_output))
     if lacks_backup(said.splitlines()):
@@ -87,10 +92,13 @@ def sync_clone(root: Path, address: str, console: Console) -> bool:
     for line in unsynced:
         console.warn(line)
     outcome = read_outcome(output.splitlines())
-    proof = publication_proof(
-        root, settings, address, outcome, has_sent=has_new_commits or private_sync.has_sent
-    )
+    if is_request:
+        proof = _request_sent(upstream, main)
+    else:
+        has_sent = has_new_commits or private_sync.has_sent
+        proof = publication_proof(root, settings, address, outcome, has_sent=has_sent)
     if unsynced or private_sync.notes or outcome is Outcome.NOT_PUBLISHED:
+        console.say(proof.message if is_request else _("提交了的公开记录已送到；还没有办好的见上面"))
         return False
     (console.warn if proof.has_failed else console.say)(proof.message)
     return not proof.has_failed
@@ -99,7 +107,7 @@ def sync_clone(root: Path, address: str, console: Console) -> bool:
 def send_before_push(root: Path, address: str, console: Console) -> None:
     """Send the lists and receipts that must be there before git pushes the records to ``address``."""
     try:
-        settings = load_settings(root, needs_private=False)
+        settings = load_settings(root)
     except SetupError:
         return  # the server refuses these settings, and says why
     forget_carried(root)
@@ -110,9 +118,16 @@ def send_before_push(root: Path, address: str, console: Console) -> None:
 
 def fetch_receipts(root: Path, address: str, console: Console, *, repairs: bool) -> None:
     """Fetch the receipts that a publication needs from the lists' repository at ``address``."""
-    private_sync = CarryAlong(root, load_settings(root, needs_private=False), address)
+    private_sync = CarryAlong(root, load_settings(root), address)
     private_sync.exchange_receipts(is_publisher=True, repairs=repairs)
     _report(private_sync, console)
+
+
+def _request_sent(branch: str, main: str) -> PublicationProof:
+    text = _("提交了的公开记录已送到 {branch} 分支，合并进 {main} 才发布：在代码托管平台上，请为它提合并请求")
+    return PublicationProof(
+        text.format(branch=branch.removeprefix("refs/heads/"), main=main.removeprefix("refs/heads/"))
+    )
 
 
 def _push(repo_root: Path, remote: str, refspec: str) -> PushResult:
@@ -153,8 +168,8 @@ def _run_remote_git(repo_root: Path, *arguments: str) -> bytes:
 
 
 def _sync_private(private_sync: CarryAlong, console: Console, *, publishes: bool) -> None:
-    if moved_to := private_sync.connect():
-        console.warn(_("名单和票据跟着记录，改送到 {address}").format(address=moved_to))
+    if remark := private_sync.connect():
+        console.warn(remark)
     private_sync.send_lists(publishes=publishes)
     private_sync.exchange_receipts(publishes=publishes)
     _report(private_sync, console)

@@ -57,7 +57,7 @@ class CountyCache:
             stats = tuple(self._current_stats())
             if self._snapshot is None or stats != self._stats:
                 try:
-                    config = _with_plain_private_root(load_config(self._root))
+                    config = _with_plain_private_root(load_config(self._root, needs_private=True))
                 except SetupError:
                     self._is_broken = True
                     raise

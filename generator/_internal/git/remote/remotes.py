@@ -34,6 +34,7 @@ def repository_root(folder: Path) -> Path | None:
     repo_root = git_output(folder, "rev-parse", "--show-toplevel")
     if repo_root:
         return Path(os.path.realpath(repo_root))
+    folder = Path(os.path.realpath(folder))  # county/../lists does not lie in county
     if has_git() and any((path / ".git").exists() for path in (folder, *folder.parents)):
         run_git(folder, "rev-parse", "--show-toplevel")
     return None

@@ -357,7 +357,7 @@ CELL_MEANINGS: dict[str, Wording] = {
     ),
     "sheet-parties-unkept": Wording(
         N_("表上的对方、经办人、审批人没有记下：它们不能公开，这台电脑上又没有不公开的文件夹"),
-        N_("账照常收；要记下的，请管理员设好 county.yaml 的 private_content，再导入一次"),
+        N_("账照常收；要记下的，请管理员给这台电脑接上名单的仓库，再导入一次"),
         "warning",
         example="账.xlsx",
         at_desk=N_("账照常收；需要保存这几列的，请告诉县里"),
@@ -403,8 +403,8 @@ CELL_MEANINGS: dict[str, Wording] = {
         example="账.xlsx | count=1",
     ),
     "sheet-answers-forgotten": Wording(
-        N_("这次的回答只用于这一次，没有记住：摘要里可能有姓名，本县又没有不公开的文件夹"),
-        N_("要记住的，请管理员在 county.yaml 写明 private_content"),
+        N_("这次的回答只用于这一次，没有记住：摘要里可能有姓名，这台电脑上又没有不公开的文件夹"),
+        N_("要记住的，请管理员给这台电脑接上名单的仓库"),
         "warning",
         example="表.xlsx",
         at_desk=N_("这一处不用改表，请告诉县里"),

@@ -876,7 +876,9 @@ SHEETS: dict[str, Wording] = {
     # Writing the record
     "sheet-no-private-root": Wording(
         N_("「{item}」列有个人，不能放进公开的文件夹，没有写"),
-        N_("请先在 county.yaml 写明 private_content"),
+        N_(
+            "请先运行 cunwu sync 取来名单的仓库；取不到，请管理员建好它，设好 private_content 和 private_hosts"
+        ),
         example="账.xlsx | item=补贴发放",
         at_desk=N_("这一处不用改表，请告诉县里"),
     ),

@@ -135,7 +135,7 @@ def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Le
     """Yield an error for each new note that names a person on a list; the schemas are read only for one."""
     from generator._internal.privacy.scan.listed_names import listed_name_leaks, notes_in
 
-    config_of = cache(partial(load_config, needs_private=False))
+    config_of = cache(load_config)
     for change, content in _contents(root, registers):
         before = filter(None, _bytes_of(root, blobs_before(root, change)))
         stored = [cells for earlier in before for _line, cells in notes_in(earlier)]

@@ -64,7 +64,7 @@ def publication_proof(
         run_git(root, "config", _WAITING, str(len(entries)))
     if outcome is not None:
         run_git(root, "config", _SERVER, without_password(address))
-    is_server = _is_server(root, address)
+    is_server = is_own_server(root, address)
     advice = (
         _("请管理员在服务器上运行 cunwu doctor")
         if is_server
@@ -118,7 +118,7 @@ def _count_and_paths(root: Path, paths: Sequence[str]) -> dict[str, object]:
     }
 
 
-def _is_server(root: Path, address: str) -> bool:
+def is_own_server(root: Path, address: str) -> bool:
     """Return whether the remote is known to be a county's own server."""
     return bool(_local_target(address)) or git_output(root, "config", _SERVER) == without_password(address)
 

@@ -101,7 +101,7 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
         notes.append(_("网站：{site}").format(site=site))
         expiry_watcher = ExpiryWatcher(read, withheld)
         if is_county:
-            today = load_settings(root, needs_private=False).as_of or today  # a demonstration has its own
+            today = load_settings(root).as_of or today  # a demonstration has its own
         folder_check = (
             None
             if folder is None
@@ -194,9 +194,7 @@ def _check_signatures(
         yield from verify_signatures(entries, content, root / ALLOWED, notes.append)
     elif content:
         skipped.append(_("日志有签名，这里没有 {file}，没有核对").format(file=ALLOWED))
-    if (root / "site_config" / "county.yaml").is_file() and load_settings(
-        root, needs_private=False
-    ).requires_signatures:
+    if (root / "site_config" / "county.yaml").is_file() and load_settings(root).requires_signatures:
         yield from unsigned_newest(entries, content, LOG)
 
 
@@ -233,10 +231,10 @@ def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]
 
 def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all: bool) -> ListReport:
     """Compare the lists in the private content folder with their list commitments."""
-    private = load_settings(root, needs_private=False).private_content
-    if private is not None and not private.is_dir():
+    settings = load_settings(root)
+    if settings.lacks_lists:
         skipped.append(_("这里没有名单的仓库，不查名单"))
-    if private is None or not private.is_dir():
+    if settings.lacks_lists or settings.private_content is None:
         return ListReport(0, 0, ())
     report = verify_private_lists(load_config(root), verify_cache_of(root, "", reads_all))
     if report.count:
@@ -247,7 +245,7 @@ def _check_lists(root: Path, notes: list[str], skipped: list[str], *, reads_all:
 def _check_history(
     root: Path, entries: list[LogEntry], notes: list[str], skipped: list[str]
 ) -> Iterator[Finding]:
-    settings = load_settings(root, needs_private=False)
+    settings = load_settings(root)
     if not has_git():
         skipped.append(_("没有安装 git，没有核对以前的版本"))
         return

@@ -169,7 +169,7 @@ def _back_up(
 def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: Path) -> BackupSummary:
     """Put the files of a backup into ``stage``, and return what they are."""
     run_git(state.repository, "bundle", "create", "--quiet", str(stage / parts.BUNDLE), "--all")
-    config = load_config(state.work, needs_private=False)
+    config = load_config(state.work)
     private, tip = config.settings.private_content, tip_of(state.lists)
     # The files without their history, which keeps every name that has ever been on display.
     if tip:

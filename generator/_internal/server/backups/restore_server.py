@@ -187,7 +187,7 @@ def _publish(state: ServerState, today: date, console: Console) -> int:
     if done.returncode:
         is_unpublished = done.returncode == 1 and current_release(state.target) is None
         return 3 if is_unpublished else done.returncode
-    config = load_config(state.work, needs_private=False)
+    config = load_config(state.work)
     lacking = lacking_files(config, config.settings.as_of or today)
     if lacking.lists:
         console.warn(_("没有找回的名单，请交它们的人运行 cunwu sync：") + _listed(lacking.lists))

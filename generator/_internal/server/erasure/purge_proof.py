@@ -64,7 +64,7 @@ def inspect_records(
     redact = patterns.removed_from_text
     try:
         if (root / "site_config" / "county.yaml").is_file():
-            config = load_config(root, needs_private=False)
+            config = load_config(root)
             county = walk_county(config)
             findings += county.findings
             day = config.settings.as_of or today
@@ -144,7 +144,7 @@ def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> 
 
 
 def _load_reader(root: Path) -> tuple[CountyConfig, PackageReader]:
-    config = load_config(root, needs_private=False)
+    config = load_config(root)
     return config, PackageReader(config)
 
 

@@ -153,7 +153,7 @@ def has_no_old_site(root: Path, console: Console) -> bool:
 def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
     """Delete this clone's pages and caches; return False, and say so, where a private list has the value."""
     try:
-        private = load_settings(root, needs_private=False).private_content
+        private = load_settings(root).private_content
     except SetupError:
         if (county := county_beside(root)) is not None:
             forget_output(county)

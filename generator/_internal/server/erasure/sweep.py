@@ -140,7 +140,7 @@ def _renew_mirrors(
                 put_on_branch(root, served, mirror.branch, mirror.remote, message, forgets=True)
             elif line < last:
                 targets = mirror_targets(mirror.bucket, mirror.endpoint, mirror.machine, mirror.ssh)
-                copy_release(served, targets, load_config(root, needs_private=False), console)
+                copy_release(served, targets, load_config(root), console)
         except SetupError as problem:
             yield _(
                 "{name} 上还是清除以前的网站（{problem}）。请照平时的办法再往那里发布一次；"

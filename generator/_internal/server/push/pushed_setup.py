@@ -66,7 +66,7 @@ def _setup_error(repository: Repository, commit: str, prefix: str) -> SetupError
             if (records := (root / content).resolve()).is_relative_to(root):
                 # Records are checked table by table and never block a push.
                 records.mkdir(parents=True, exist_ok=True)
-                config = load_config(root, needs_private=False)
+                config = load_config(root)
                 if own_folders(root):
                     extract([records.relative_to(root).as_posix()], _is_place_file)
                     require_free_addresses(config, walk_county(config))

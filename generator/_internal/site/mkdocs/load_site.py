@@ -29,7 +29,7 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     It is checked as of the setting ``as_of``, or else the end of its newest period, so that no clock is read.
     Outside a demo county, lists of persons show names only if ``today`` is within their display period.
     """
-    config = load_config(root)
+    config = load_config(root, needs_private=True)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
     villages = [candidate for candidate in county.villages if candidate.kind in ("village", "community")]

@@ -1,0 +1,135 @@
+"""A county on a code host needs no lists' repository until somebody has a list or a receipt."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from generator._internal.config.settings import load_settings
+from generator._internal.git.remote.remotes import repository_root
+from generator._internal.model.finding import SetupError
+from tests.support.cli import cunwu
+from tests.support.counties import written
+from tests.support.git.repositories import Repo
+from tests.support.publish.office import LIST, Office, commit, git
+from tests.support.publish.shown_county import PERSONS, SETTINGS, VILLAGE
+
+LEDGER = "日期,摘要,收入,支出,经手人\n2026/9/8,收鱼塘承包费,8000,,冉某戊\n"
+
+
+@pytest.fixture
+def owner(tmp_path: Path) -> Office:
+    office = Office(tmp_path)
+    host = Repo(tmp_path / "host/county.git", bare=True)
+    commit(office.root)
+    office.run("sync", host.root)
+    return office
+
+
+@pytest.fixture
+def clerk(owner: Office) -> Path:
+    git(owner.folder, "clone", "--quiet", "host/county.git", "clerk/county")
+    return owner.folder / "clerk/county"
+
+
+def said(root: Path, *words: str, code: int = 0) -> str:
+    done = cunwu(*words, cwd=root)
+    assert done.returncode == code, done.stdout + done.stderr
+    return done.stdout + done.stderr
+
+
+def import_ledger(root: Path) -> str:
+    written(root.parent, "账.csv", LEDGER)
+    report = said(root, "import", "../账.csv", "--village=青石村", "--item=finance", "--period=2026-09")
+    commit(root)
+    return report
+
+
+def has_arrived(root: Path, branch: str = "main") -> bool:
+    return git(root, "rev-parse", "HEAD").strip() in git(root, "ls-remote", "origin", branch)
+
+
+def test_a_missing_folder_of_lists_is_an_error_only_for_work_that_needs_it(tmp_path):
+    written(tmp_path, "site_config/county.yaml", SETTINGS)
+    (tmp_path / "content").mkdir()
+
+    assert load_settings(tmp_path).lacks_lists
+    with pytest.raises(SetupError) as refused:
+        load_settings(tmp_path, needs_private=True)
+    assert refused.value.key == "private_content"
+
+
+def test_a_plain_folder_that_is_named_from_a_repository_is_in_none(tmp_path):
+    county = Repo(tmp_path / "county")
+    (tmp_path / "lists").mkdir()
+
+    assert repository_root(county.root / "../lists") is None
+
+
+@pytest.mark.soak
+def test_a_clerk_sends_a_ledger_from_a_fresh_clone_and_is_told_to_open_a_request(clerk):
+    assert "名单" not in said(clerk, "sync")
+    git(clerk, "switch", "--create", "september")
+
+    assert "没有记下" in import_ledger(clerk)
+    assert "提合并请求" in said(clerk, "sync")
+    assert has_arrived(clerk, "september") and not has_arrived(clerk)
+
+
+@pytest.mark.soak
+def test_a_fresh_clone_writes_prints_and_builds_but_does_not_publish(clerk):
+    said(clerk, "poster", "青石村", "2026-08")
+    assert "没有名单的仓库" in said(clerk, "build", "--workers=1")
+    for words in (("publish", "../www"), ("privacy", "seal"), ("privacy", "expire")):
+        assert "找不到名单的文件夹" in said(clerk, *words, code=3)
+    said(clerk, "new", "青石村", "finance", "2026-09")
+
+
+@pytest.mark.soak
+def test_a_build_s_cache_does_not_hide_from_a_publication_that_the_folder_has_gone(owner):
+    owner.run("build", "--workers=1")
+    shutil.rmtree(owner.lists)
+
+    assert "找不到名单的文件夹" in said(owner.root, "publish", "../elsewhere", code=3)
+
+
+@pytest.mark.soak
+def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk):
+    written(clerk.parent, "名单.csv", PERSONS)
+    words = ("import", "--display", "../名单.csv", "--village=青石村", "--item=subsidy", "--period=2026Q2")
+    assert "cunwu sync" in said(clerk, *words, code=1)
+    assert not git(clerk, "status", "--porcelain")
+
+    Repo(owner.folder / "host/county-private.git", bare=True)
+    said(clerk, "sync")
+
+    said(clerk, *words)
+
+
+@pytest.mark.soak
+def test_the_parties_of_a_ledger_stay_behind_without_failing_a_push(owner, clerk):
+    (clerk.parent / "county-private/content").mkdir(parents=True)
+    said(clerk, "sync")
+    for root, branch in ((clerk, "plain-folder"), (owner.root, "repository")):
+        git(root, "switch", "--create", branch)
+        import_ledger(root)
+
+        git(root, "push", "origin", branch)
+
+        assert "只留在这台电脑上" in said(root, "sync")
+        assert (root.parent / "county-private" / VILLAGE / "finance/2026-09.parties.csv").is_file()
+
+
+@pytest.mark.soak
+def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_them(owner, clerk):
+    written(owner.lists, LIST, PERSONS)
+    owner.attach()
+    commit(owner.root)
+
+    report = said(owner.root, "sync", code=1)
+
+    assert "名单没有传送" in report and "票据图像没有传送" in report
+    assert "公开记录已送到" in report and has_arrived(owner.root)
+    assert "没有传送" not in said(clerk, "sync")
