@@ -46,7 +46,7 @@ from generator._internal.system.atomic_write import remove_leftovers, write_atom
 _QUERY, _SECONDS, _LARGEST = "application/timestamp-query", 20, 1 << 20
 _FILES = f"{LOG.partition('.')[0]}*"
 _TRIES = 5
-_SEAL = "\n\nCache: "
+_SEAL = "\nCache: "
 
 
 class TimestampError(Exception):
@@ -294,11 +294,13 @@ def committed_seal(root: Path) -> tuple[str, str]:
     return (seal, entries[-1].site) if entries else ("", "")
 
 
-def commit_lines(root: Path, number: int, seal: str = "") -> None:
+def commit_lines(root: Path, number: int, seal: str = "", trailers: Mapping[str, str] | None = None) -> None:
     """Commit only the log, up to line ``number``, with the ``seal`` of a cache; raises SetupError."""
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
-        message = _("登记第 {number} 次公开 [skip ci]").format(number=number) + (seal and _SEAL + seal)
+        body = "".join(f"\n{name}: {value}" for name, value in (trailers or {}).items() if value)
+        subject = _("登记第 {number} 次公开 [skip ci]").format(number=number)
+        message = f"{subject}\n{body}{seal and _SEAL + seal}"
         git_text(
             root, *author_options(root, _("发布")), "commit", "--quiet", "--message", message, "--", _FILES
         )

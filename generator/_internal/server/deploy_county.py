@@ -9,8 +9,9 @@ from __future__ import annotations
 import hashlib
 import shutil
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, nullcontext, redirect_stdout, suppress
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Protocol
@@ -27,17 +28,24 @@ from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log
 from generator._internal.model.shown_records import UNREACHED_NOTE
-from generator._internal.publish.log_file import commit_lines, push_lines, require_own_commits
+from generator._internal.publish.log_file import commit_lines, log_files_in, push_lines, require_own_commits
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator._internal.publish.releases.release_folders import CURRENT, current_release, log_line_number
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import line_with_file
+from generator._internal.server.last_publication import (
+    REFUSED,
+    LastPublication,
+    built_commits,
+    last_publication,
+)
 from generator._internal.server.lists_clone import fetch_lists, named_lists_folder
 from generator._internal.server.sealed_cache import SealedCache, sealed_in_place
 from generator._internal.server.served_address import commit_address
 from generator._internal.server.work_clone import WorkClone, require_own
+from generator._internal.system.cache_file import remove_file
 from generator._internal.system.console import Console
 from generator._internal.system.crash import CRASHED, print_crash
 from generator._internal.system.disk_errors import problem_text
@@ -79,6 +87,9 @@ class DeployResult:
 
 class Verbs(Protocol):
     """The steps of a job that are verbs of their own; each prints its report."""
+
+    def of(self, job: DeployJob) -> Verbs:
+        """Return the verbs of another job."""
 
     def fetch_receipts(self) -> None:
         """Fetch the receipts that the records name."""
@@ -123,11 +134,16 @@ def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResul
             (job.root / PROBLEMS_NOTE).unlink(missing_ok=True)
             job.target.mkdir(parents=True, exist_ok=True)
             try:
-                run.publish(clone)
+                with run.noting(Outcome.NOT_PUBLISHED), run.step(_("没有准备好，见上面")):
+                    run.publish(clone)
+                if not run.outcome.is_served:
+                    run.take_down_expired_lists(clone)
             finally:
                 run.finish_build()
                 # What was erased must go, whether or not anything is published.
                 run.sweep(clone)
+    if job.is_staged and run.has_republished:
+        return DeployResult(run.outcome, 0)
     if job.is_staged and run.exit_code and run.outcome.is_served:
         run.note(Outcome.NOT_PUBLISHED, _("流水线到这里停下，见上面"))
     return DeployResult(run.outcome, run.exit_code)
@@ -158,6 +174,8 @@ class _Deployment:
     def __init__(self, job: DeployJob, verbs: Verbs, console: Console) -> None:
         self.job, self.verbs, self.console = job, verbs, console
         self.outcome, self.exit_code = Outcome.STARTED, 0
+        self.has_republished = False
+        self._has_committed = False
         self._owes_audit_site = False
         self._lists_problem = ""
         self._cache: SealedCache | None = None
@@ -199,8 +217,55 @@ class _Deployment:
         elif self._lists_problem:
             self._fail()
         seal = self._close_cache(self._cache) if self._cache else ""
+        if job.is_staged and self.exit_code:
+            # The host will not deploy this, so the log must not say that its lists are closed.
+            raise _StepError(_("流水线到这里停下，见上面"))
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
-            self._commit_log(clone, seal)
+            self._commit_log(clone, seal, built_commits(job.root) if job.is_staged else {})
+
+    def take_down_expired_lists(self, clone: WorkClone) -> None:
+        """After a refusal, publish the last published commit again if a list is due; else say that one is."""
+        job = self.job
+        served = None if job.is_staged else current_release(job.target)
+        if served is None and not job.is_staged:
+            return
+        tip = f"refs/remotes/origin/{job.branch}" if job.is_staged and clone.origin else "HEAD"
+        news = _("查不出有没有期满的名单还在网上：请马上改好上面的问题，再发布")
+        with suppress(_StepError), self.step(""), last_publication(job.root, tip, served) as last:
+            is_due = last is not None and last.has_expired_list(job.day)
+            # A code host may have ignored the deployment that took a list down.
+            if last is None or not (is_due or (job.is_staged and REFUSED in last.trailers)):
+                return
+            if is_due:
+                news = _("期满的名单还在网上，没能撤下：请马上改好上面的问题，再发布")
+            if not self._has_committed:  # else it is the log that cannot be pushed
+                self._republish(clone, last)
+        if self.has_republished:
+            news = _("新的改动都没有发布，只撤下了期满的名单：请照发布时的提示改好，再推送")
+        self.console.warn(news)
+        if self.has_republished and job.is_staged:
+            # The host now saves the cache, in which the refused run may have left names.
+            remove_file(job.root / "site")
+            self.fail_after_deploying(news)
+
+    def _republish(self, clone: WorkClone, last: LastPublication) -> None:
+        self.console.say("== " + _("撤下期满的名单：把上一次发布的版本按今天重新发布"))
+        job = replace(self.job, root=last.root, check_format="text")
+        if job.is_staged:
+            (job.target / CURRENT).unlink(missing_ok=True)
+        again, copy = _Deployment(job, self.verbs.of(job), self.console), WorkClone.at(job.root)
+        if last.restore_lists(job.lists_address, job.branch):
+            again._fetch_receipts(copy, "")
+        again._scan("")
+        again._build()
+        if again.exit_code and job.is_staged:
+            return
+        again._verify_history()
+        again._switch()
+        self.has_republished = not job.is_staged
+        log_files_in(job.root).write(clone.root)
+        self._commit_log(clone, "", built_commits(job.root) | {REFUSED: last.tip})
+        self.has_republished = True
 
     @contextmanager
     def step(self, failure: str, *, title: str = "") -> Iterator[None]:
@@ -407,10 +472,10 @@ class _Deployment:
         shutil.rmtree(site, ignore_errors=True)
         return ""
 
-    def _commit_log(self, clone: WorkClone, seal: str) -> None:
-        job = self.job
+    def _commit_log(self, clone: WorkClone, seal: str, trailers: Mapping[str, str]) -> None:
+        job, self._has_committed = self.job, True
         with self.step(_("公开日志没有登记进仓库"), title=_("登记")):
-            commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"), seal)
+            commit_lines(job.root, (job.root / LOG).read_bytes().count(b"\n"), seal, trailers)
         failure = (
             _(
                 "公开日志没有推送回主分支。令牌过期的，换一个；主分支有保护的，照手册的「放到别处」给它推送的权限，再运行一次"

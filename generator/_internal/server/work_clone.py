@@ -53,7 +53,7 @@ class WorkClone:
     @classmethod
     def at(cls, root: Path) -> WorkClone:
         """Return the clone at ``root``; raises SetupError if there is none."""
-        if not (root / "site_config/county.yaml").is_file():
+        if not (root / "site_config/county.yaml").is_file() and not (root / LOG).is_file():
             raise HaltError(_("这里不是县的仓库（没有 site_config/county.yaml）"))
         found = git_output(root, "rev-parse", "--is-shallow-repository", "--absolute-git-dir")
         if found is None:

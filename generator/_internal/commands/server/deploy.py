@@ -64,6 +64,9 @@ class JobVerbs:
 
     job: DeployJob
 
+    def of(self, job: DeployJob) -> JobVerbs:
+        return JobVerbs(job)
+
     def fetch_receipts(self) -> None:
         from generator._internal.desk.sync.sync_clone import fetch_receipts
 

@@ -18,7 +18,13 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT, Manifest
 from generator._internal.model.manifest import NAME as MANIFEST
 from generator._internal.model.publication_log import LogKind
-from generator._internal.model.shown_records import UNREACHED, UNSEALED, ShownState, read_aspects, shown_after
+from generator._internal.model.shown_records import (
+    UNSEALED,
+    ShownState,
+    has_unreached,
+    read_aspects,
+    shown_after,
+)
 from generator._internal.publish.display_periods import PublicationRegisters
 from generator._internal.publish.log_file import LogFile
 from generator._internal.publish.releases.kept_villages import KeepReason, KeptVillage, SiteChange
@@ -148,6 +154,14 @@ def _may_stay(log: LogFile, records: Collection[str], registers: PublicationRegi
     """Return whether the logged site, which a code host serves, is whole and has nothing that must go."""
     if log.entries and log.last_purge == len(log.entries):
         return False
+    is_whole = not has_unreached(shown_after(entry.shown for entry in log.entries))
+    return is_whole and not shows_ended_list(log, records, registers, day)
+
+
+def shows_ended_list(
+    log: LogFile, records: Collection[str], registers: PublicationRegisters, day: date
+) -> bool:
+    """Return whether the logged site names the persons of a list that is not on display on ``day``."""
     for folder, shown in shown_after(entry.shown for entry in log.entries).items():
         spans = registers.spans(registers.slug_at(folder), day)
         running = {
@@ -157,9 +171,9 @@ def _may_stay(log: LogFile, records: Collection[str], registers: PublicationRegi
             aspects = read_aspects(text)
             has_names = record.endswith(COMMITMENT_SUFFIX) and aspects.get("state") in (None, ShownState.CUT)
             is_wanted = record in running and (UNSEALED in aspects or f"{folder}/{record}" in records)
-            if UNREACHED in aspects or (has_names and not is_wanted):
-                return False
-    return True
+            if has_names and not is_wanted:
+                return True
+    return False
 
 
 def _kept_metadata(notice: ReleaseNotice, held: Sequence[str]) -> dict[str, str]:
