@@ -19,7 +19,8 @@ from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.publish.log_file import commit_log
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
-from generator._internal.server.deploy_county import DeployJob, deploy_county
+from generator._internal.server.deploy_county import deploy_county
+from generator._internal.server.deploy_job import DeployJob
 from generator._internal.system.file_lock import file_lock
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo

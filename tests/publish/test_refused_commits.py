@@ -14,7 +14,7 @@ from PIL import Image
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
-from generator._internal.server.deploy_county import PROBLEMS_NOTE
+from generator._internal.server.deploy_job import PROBLEMS_NOTE
 from generator._internal.site import village_data
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made

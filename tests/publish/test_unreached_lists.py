@@ -13,7 +13,8 @@ from generator._internal.commands.common_options import TERMINAL, effective_date
 from generator._internal.commands.server.deploy import JobVerbs
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
-from generator._internal.server.deploy_county import PROBLEMS_NOTE, DeployJob, deploy_county
+from generator._internal.server.deploy_county import deploy_county
+from generator._internal.server.deploy_job import PROBLEMS_NOTE, DeployJob
 from generator._internal.server.shown_private import lacks_what_was_shown
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu

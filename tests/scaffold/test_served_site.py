@@ -12,7 +12,7 @@ import yaml
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.scaffold.template_files import template_text
-from generator._internal.server.deploy_county import PROBLEMS_NOTE
+from generator._internal.server.deploy_job import PROBLEMS_NOTE
 from tests.support.git.repositories import Repo
 from tests.support.web_answers import answering
 

@@ -9,10 +9,9 @@ from __future__ import annotations
 import hashlib
 import shutil
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, nullcontext, redirect_stdout, suppress
+from collections.abc import Mapping
+from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 from typing import Protocol
 
@@ -23,7 +22,6 @@ from generator._internal.git.remote.remote_sync import with_prompts
 from generator._internal.git.run_git import try_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError, SetupError
-from generator._internal.model.frozen import frozen
 from generator._internal.model.manifest import HELD, KEPT
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import PURGES, LogKind, read_log
@@ -35,6 +33,7 @@ from generator._internal.publish.releases.release_folders import CURRENT, curren
 from generator._internal.publish.releases.stage_release import manifest_in
 from generator._internal.records.receipt_store import ERASED
 from generator._internal.reports.finding_text import line_with_file
+from generator._internal.server.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
 from generator._internal.server.last_publication import (
     REFUSED,
     LastPublication,
@@ -47,42 +46,11 @@ from generator._internal.server.served_address import commit_address
 from generator._internal.server.work_clone import WorkClone, require_own
 from generator._internal.system.cache_file import remove_file
 from generator._internal.system.console import Console
-from generator._internal.system.crash import CRASHED, print_crash
-from generator._internal.system.disk_errors import problem_text
+from generator._internal.system.crash import CRASHED
 from generator._internal.system.file_lock import file_lock
 
-# Below a county's root: what turns a pipeline red in its last step, once the site is deployed.
-PROBLEMS_NOTE = "build/problems"
 # Findings that a new copy of the pages repairs.
 _DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
-
-
-@frozen
-class DeployJob:
-    """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
-
-    root: Path
-    target: Path
-    day: date
-    branch: str = "main"
-    lists_address: str = ""
-    key: Path | None = None
-    tsa_url: str = ""
-    site_url: str = ""  # where ``target`` is served, if the server or code host knows
-    check_format: str = "text"
-    is_server: bool = False  # whose guard has scanned each commit
-    is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
-    is_pipeline: bool = False
-    is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
-    is_scheduled: bool = False
-
-
-@frozen
-class DeployResult:
-    """What is served, and the exit code: not 0 if somebody must look."""
-
-    outcome: Outcome
-    exit_code: int
 
 
 class Verbs(Protocol):
@@ -113,10 +81,6 @@ class Verbs(Protocol):
 
     def withhold(self, site: Path) -> bool:
         """Take the lists out of ``site``, and return whether that worked."""
-
-
-class _StepError(Exception):
-    """A step has failed and printed the details; the message sums them up."""
 
 
 def deploy_county(job: DeployJob, verbs: Verbs, console: Console) -> DeployResult:
@@ -168,12 +132,12 @@ def _update_clone(job: DeployJob, clone: WorkClone) -> None:
         clone.require_restored()
 
 
-class _Deployment:
-    """One run of a job, and its outcome so far."""
+class _Deployment(JobRun):
+    """The steps of one run."""
 
     def __init__(self, job: DeployJob, verbs: Verbs, console: Console) -> None:
-        self.job, self.verbs, self.console = job, verbs, console
-        self.outcome, self.exit_code = Outcome.STARTED, 0
+        super().__init__(job, console)
+        self.verbs = verbs
         self.has_republished = False
         self._has_committed = False
         self._owes_audit_site = False
@@ -182,7 +146,7 @@ class _Deployment:
         self._passed: frozenset[str] | None = None
 
     def publish(self, clone: WorkClone) -> None:
-        """Run the steps in their order; raises _StepError only while the site is as it was."""
+        """Run the steps in their order; raises StepError only while the site is as it was."""
         job, has_cut_log = self.job, _has_cut_log(self.job.target)
         self._commit_address()
         self._fetch_lists()
@@ -219,7 +183,7 @@ class _Deployment:
         seal = self._close_cache(self._cache) if self._cache else ""
         if job.is_staged and self.exit_code:
             # The host will not deploy this, so the log must not say that its lists are closed.
-            raise _StepError(_("流水线到这里停下，见上面"))
+            raise StepError(_("流水线到这里停下，见上面"))
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
             self._commit_log(clone, seal, built_commits(job.root) if job.is_staged else {})
 
@@ -231,7 +195,7 @@ class _Deployment:
             return
         tip = f"refs/remotes/origin/{job.branch}" if job.is_staged and clone.origin else "HEAD"
         news = _("查不出有没有期满的名单还在网上：请马上改好上面的问题，再发布")
-        with suppress(_StepError), self.step(""), last_publication(job.root, tip, served) as last:
+        with suppress(StepError), self.step(""), last_publication(job.root, tip, served) as last:
             is_due = last is not None and last.has_expired_list(job.day)
             # A code host may have ignored the deployment that took a list down.
             if last is None or not (is_due or (job.is_staged and REFUSED in last.trailers)):
@@ -267,59 +231,13 @@ class _Deployment:
         self._commit_log(clone, "", built_commits(job.root) | {REFUSED: last.tip})
         self.has_republished = True
 
-    @contextmanager
-    def step(self, failure: str, *, title: str = "") -> Iterator[None]:
-        """Print any error of the block, and raise _StepError with ``failure`` in its place."""
-        if title:
-            self.console.say(f"== {title}")
-        try:
-            yield
-        except (_StepError, BrokenPipeError):
-            raise
-        except Exception as error:
-            problem = problem_text(error)
-            if problem is None:
-                print_crash()
-                self.exit_code = CRASHED
-                raise _StepError(_("程序自己出了错，见上面")) from None
-            self.console.warn(problem)
-            raise _StepError(failure) from None
-
-    @contextmanager
-    def noting(self, outcome: Outcome) -> Iterator[None]:
-        """Go on with ``outcome`` if a step in the block fails."""
-        try:
-            yield
-        except _StepError as error:
-            self.note(outcome, str(error))
-
-    def note(self, outcome: Outcome, reason: str) -> None:
-        """Set a bad outcome, and the message and exit code that agree with it."""
-        self.outcome = outcome
-        message = _("已经发布，但{reason}") if outcome.is_served else _("没有发布，网站保持原样：{reason}")
-        self.console.warn(message.format(reason=reason))
-        if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
-            self._fail()
-        elif self.job.is_scheduled and outcome is Outcome.UNVERIFIED:
-            self.fail_after_deploying(message.format(reason=reason))
-
-    def fail_after_deploying(self, problem: str) -> None:
-        """Leave ``problem`` to the pipeline's last step: a code host deploys only after exit code 0."""
-        note = self.job.root / PROBLEMS_NOTE
-        note.parent.mkdir(exist_ok=True)
-        with note.open("a", encoding="utf-8") as file:
-            file.write(f"{problem}\n")
-
-    def _fail(self) -> None:
-        self.exit_code = self.exit_code or 1
-
     def _commit_address(self) -> None:
         if not self.job.site_url:
             return
         try:
             with self.step(_("网站的地址没有记进仓库，见上面")):
                 commit_address(self.job.root, self.job.site_url, self.job.branch)
-        except _StepError as error:
+        except StepError as error:
             self.console.warn(str(error))
 
     def _fetch_lists(self) -> None:
@@ -334,7 +252,7 @@ class _Deployment:
                     job.root, lists, address=job.lists_address, branch=job.branch, is_server=job.is_server
                 ):
                     self.console.warn(notice)
-        except _StepError:
+        except StepError:
             self._lists_problem = _(
                 "取不到名单的仓库：可能是 CUNWU_PRIVATE 里的令牌过期了，请换一个再运行；"
                 "也可能是连不上，或它的历史接不上"
@@ -390,7 +308,7 @@ class _Deployment:
                 # As without a cache, the files decide: a later commit may have taken the value out.
                 is_clean = self.verbs.scan("")
             if not is_clean:
-                raise _StepError(_("有不该公开的个人信息，见上面"))
+                raise StepError(_("有不该公开的个人信息，见上面"))
 
     def _build(self, *, is_whole: bool = False) -> None:
         with self.step(_("没有生成，见上面"), title=_("生成")):
@@ -410,7 +328,7 @@ class _Deployment:
     def _name_unenforced_rules(self) -> None:
         from generator._internal.server.push.push_rules import unenforced_rules
 
-        with suppress(_StepError), self.step(""):  # a broken list of people stops no publication
+        with suppress(StepError), self.step(""):  # a broken list of people stops no publication
             for finding in unenforced_rules(self.job.root, is_proposed=False):
                 self.console.warn(line_with_file(finding))
 
@@ -420,7 +338,7 @@ class _Deployment:
         with self.step(_("没有核对完，见上面"), title=_("核对")), redirect_stdout(sys.stderr):
             # A list that breaks its commitment is held back already; it must not keep a purged site online.
             if self.verbs.verify(None, skips_lists=True):
-                raise _StepError(_("公开日志和版本历史对不上，见上面"))
+                raise StepError(_("公开日志和版本历史对不上，见上面"))
 
     def _switch(self) -> None:
         """Serve the built site unless it is served already; the link decides whether that happened."""
@@ -432,8 +350,8 @@ class _Deployment:
                     self._build(is_whole=True)
                     problems = self._release()
                 if problems:
-                    raise _StepError(_("没有通过发布前的核对，见上面"))
-        except _StepError:
+                    raise StepError(_("没有通过发布前的核对，见上面"))
+        except StepError:
             if current_release(self.job.target) == before:
                 raise
             self.note(Outcome.UNVERIFIED, _("换上新的网站以后出了错，见上面：请管理员查看"))
@@ -466,7 +384,7 @@ class _Deployment:
     def _close_cache(self, cache: SealedCache) -> str:
         """Return its seal, with the lists taken out: others can read a cache, and beyond their display."""
         site = self.job.root / "site"
-        with suppress(_StepError), self.step(""):
+        with suppress(StepError), self.step(""):
             if self.verbs.withhold(site):
                 return cache.seal(self.job.target / CURRENT)
         shutil.rmtree(site, ignore_errors=True)
@@ -498,14 +416,14 @@ class _Deployment:
                 if failures and self.exit_code != CRASHED:
                     self.exit_code = CRASHED
                     raise HaltError("\n".join(f"{one.name}\n{one.reason}" for one in failures))
-        except _StepError as error:
+        except StepError as error:
             self.console.warn(str(error))
             self._fail()
 
     def sweep(self, clone: WorkClone) -> None:
         """Remove old commits, releases and copies after a new erasure, and again each night."""
         job, is_clean = self.job, False
-        with suppress(_StepError), self.step(""):
+        with suppress(StepError), self.step(""):
             state = _erasures_digest(job.root)
             if not state or (state == clone.note("cunwu-purges") and not job.is_night):
                 return

@@ -25,7 +25,8 @@ from generator._internal.model.finding import HaltError
 from generator._internal.model.frozen import frozen
 from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
-from generator._internal.server.deploy_county import DeployJob, deploy_county
+from generator._internal.server.deploy_county import deploy_county
+from generator._internal.server.deploy_job import DeployJob
 
 # Output, and the program's own folders.
 NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")

@@ -83,7 +83,7 @@ def _why(village: KeptVillage) -> str:
     if village.reason is KeepReason.TAKEN:
         return _("另一个村的 village.yaml 写了这个网址名（slug）")
     if village.reason is KeepReason.UNREACHED:
-        return _("取不到它的名单或票据")
+        return _("这次发布没有它的名单或票据")
     if village.reason is KeepReason.UNBUILT:
         return _("这个村没有生成，原因见生成时的提示")
     return _("公开过的 {paths} 生成不出网页了，原因请运行 cunwu check").format(paths=_listed(village.records))

@@ -1,0 +1,104 @@
+"""A job of publishing, and how its failures become an outcome, a message and an exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+from pathlib import Path
+
+from generator._internal.git.remote.push_outcome import Outcome
+from generator._internal.messages import _
+from generator._internal.model.frozen import frozen
+from generator._internal.system.console import Console
+from generator._internal.system.crash import CRASHED, print_crash
+from generator._internal.system.disk_errors import problem_text
+
+# Below a county's root: what turns a pipeline red in its last step, once the site is deployed.
+PROBLEMS_NOTE = "build/problems"
+
+
+@frozen
+class DeployJob:
+    """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
+
+    root: Path
+    target: Path
+    day: date
+    branch: str = "main"
+    lists_address: str = ""
+    key: Path | None = None
+    tsa_url: str = ""
+    site_url: str = ""  # where ``target`` is served, if the server or code host knows
+    check_format: str = "text"
+    is_server: bool = False  # whose guard has scanned each commit
+    is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
+    is_pipeline: bool = False
+    is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
+    is_scheduled: bool = False
+
+
+@frozen
+class DeployResult:
+    """What is served, and the exit code: not 0 if somebody must look."""
+
+    outcome: Outcome
+    exit_code: int
+
+
+class StepError(Exception):
+    """A step has failed and printed the details; the message sums them up."""
+
+
+class JobRun:
+    """One run of a job, and its outcome so far."""
+
+    def __init__(self, job: DeployJob, console: Console) -> None:
+        self.job, self.console = job, console
+        self.outcome, self.exit_code = Outcome.STARTED, 0
+
+    @contextmanager
+    def step(self, failure: str, *, title: str = "") -> Iterator[None]:
+        """Print any error of the block, and raise StepError with ``failure`` in its place."""
+        if title:
+            self.console.say(f"== {title}")
+        try:
+            yield
+        except (StepError, BrokenPipeError):
+            raise
+        except Exception as error:
+            problem = problem_text(error)
+            if problem is None:
+                print_crash()
+                self.exit_code = CRASHED
+                raise StepError(_("程序自己出了错，见上面")) from None
+            self.console.warn(problem)
+            raise StepError(failure) from None
+
+    @contextmanager
+    def noting(self, outcome: Outcome) -> Iterator[None]:
+        """Go on with ``outcome`` if a step in the block fails."""
+        try:
+            yield
+        except StepError as error:
+            self.note(outcome, str(error))
+
+    def note(self, outcome: Outcome, reason: str) -> None:
+        """Set a bad outcome, and the message and exit code that agree with it."""
+        self.outcome = outcome
+        message = _("已经发布，但{reason}") if outcome.is_served else _("没有发布，网站保持原样：{reason}")
+        self.console.warn(message.format(reason=reason))
+        if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
+            self._fail()
+        elif self.job.is_scheduled and outcome is Outcome.UNVERIFIED:
+            self.fail_after_deploying(message.format(reason=reason))
+
+    def fail_after_deploying(self, problem: str) -> None:
+        """Leave ``problem`` to the pipeline's last step: a code host deploys only after exit code 0."""
+        note = self.job.root / PROBLEMS_NOTE
+        note.parent.mkdir(exist_ok=True)
+        with note.open("a", encoding="utf-8") as file:
+            file.write(f"{problem}\n")
+
+    def _fail(self) -> None:
+        self.exit_code = self.exit_code or 1
