@@ -80,6 +80,9 @@ def _name(entry: os.DirEntry[str]) -> str:
 
 def _stat(status: os.stat_result, before: int) -> tuple[int, int, int, int]:
     changed, written = status.st_ctime_ns, status.st_mtime_ns
+    # Only FAT and the like count in whole seconds; other clocks tick many times in a tenth of the margin.
+    if changed % 10**9 and written % 10**9:
+        before += RACY_NS - RACY_NS // 10
     if changed > before or written > before:
         raise StatUnreliableError
     # Unlike the modification time, the change time cannot be set back.
