@@ -880,6 +880,7 @@ SHEETS: dict[str, Wording] = {
             "请先运行 cunwu sync 取来名单的仓库；取不到，请管理员建好它，设好 private_content 和 private_hosts"
         ),
         example="账.xlsx | item=补贴发放",
+        in_sheet=N_("这一处不用改表，请告诉县里"),
         at_desk=N_("这一处不用改表，请告诉县里"),
     ),
     "sheet-twice": Wording(
