@@ -34,9 +34,13 @@ class ProcessPool:
             return
         # A build without jobs loads neither readers nor templates.
         from generator._internal.builder.village_builder import VillageBuilder
+        from generator._internal.site.mkdocs.mkdocs_config import config_class
         from generator._internal.system.parallel_map import parallel_map
 
-        if context.has_audit_site:
+        # What every worker would load is loaded once, before they fork.
+        if has_new_village := not all(job.former.root for job in tasks):
+            config_class()
+        if context.has_audit_site or has_new_village:
             context.audit_step.preload()
         yield from parallel_map(
             _attempt,

@@ -23,11 +23,16 @@ CODE_SCRIPT = "assets/qr.js"
 NOTHING: Mapping[str, object] = MappingProxyType({})
 
 
-def load_configuration(root: Path, settings: Settings, own: MkDocsFile | None = None) -> MkDocsConfig:
-    """Return the base configuration of every site; raise SetupError when mkdocs.yml is missing or broken."""
+def config_class() -> type[MkDocsConfig]:
+    """Return MkDocs' class of configurations; most builds have their frames cached, and never load it."""
     from mkdocs.config.defaults import MkDocsConfig
 
-    config = MkDocsConfig(config_file_path=str(root / FILE))
+    return MkDocsConfig
+
+
+def load_configuration(root: Path, settings: Settings, own: MkDocsFile | None = None) -> MkDocsConfig:
+    """Return the base configuration of every site; raise SetupError when mkdocs.yml is missing or broken."""
+    config = config_class()(config_file_path=str(root / FILE))
     own = own or MkDocsFile(root)
     config.load_dict(own.for_mkdocs())
     theme = config.data.get("theme")
