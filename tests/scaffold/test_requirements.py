@@ -63,7 +63,7 @@ def test_pip_takes_every_line_of_it_by_its_hash(county: Path):
 
 @pytest.mark.parametrize(
     ("path", "calls"),
-    [(".github/workflows/cunwu.yml", 2), (".gitlab-ci.yml", 2), (".gitea/workflows/cunwu.yml", 2)],
+    [(".github/workflows/cunwu.yml", 3), (".gitlab-ci.yml", 2), (".gitea/workflows/cunwu.yml", 2)],
 )
 def test_every_pipeline_installs_by_that_script_alone(path: str, calls: int):
     text = FILES[path].decode()
