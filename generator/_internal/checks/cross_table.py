@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import cache
 
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.checks.check import CrossRule, Rule
@@ -100,14 +101,18 @@ class CrossTotal(CrossRule):
         if other_sums is None or any(map(rows.table.has_default, self.by)):
             return
         at = self.other_by.index(self.if_used) if self.if_used in self.other_by else None
+        used = {key[at] for key in other_sums} if at is not None else set()
+        in_own_words = cache(lambda: self._in_own_words(rows))
         for key, (stated, index) in self._sums(rows).items():
-            if at is not None and all(other[at] != key[at] for other in other_sums):
+            if at is not None and key[at] not in used:
                 continue
             # A balance that no table states may belong to a long-dormant account.
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
-            if stated != computed and abs(stated - computed) > self._in_own_words(
-                rows, key, is_counted=stated < computed
-            ):
+            if stated == computed:
+                continue
+            # The clerk may have counted money under an own word elsewhere than we do.
+            within, whole = in_own_words()
+            if not ZERO <= stated - computed + within.get(key, ZERO) <= whole:
                 what = series_prefix(key, rows.table.schema, self.by)
                 message_args = {
                     "what": what,
@@ -120,20 +125,27 @@ class CrossTotal(CrossRule):
                     "cross-total", rows.place(index, self.of), period=period.title, **message_args, **sums
                 )
 
-    def _in_own_words(self, rows: Rows, key: Series, *, is_counted: bool) -> Decimal:
-        """Return the other item's money under own words, within or outside the sum for ``key``."""
-        amounts: dict[tuple[str, int], Decimal] = {}
+    def _in_own_words(self, rows: Rows) -> tuple[dict[Series, Decimal], Decimal]:
+        """Return the other item's money under own words: that within each sum, and all of it."""
+        within: dict[Series, Decimal] = {}
+        whole = ZERO
         for other in rows.context.others.get(self.item, ()):
+            if not _lies_in(other.period, rows.resource.period):
+                continue
             table, selected = self.select_other(other)
-            keys = table.keys(self.other_by)
-            counted = {index for index in selected if keys[index] == key}
-            names = table.schema.open_fields.keys() & {*self.other_by, *self.other_where}
-            for name in names if _lies_in(other.period, rows.resource.period) else ():
-                for index, word in enumerate(table.written_words(name)):
-                    is_own = table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]
-                    if is_own and (index in counted) == is_counted:
-                        amounts[other.path, index] = abs(table.column(self.other)[index] or ZERO)
-        return sum(amounts.values(), ZERO)
+            keys, counted = table.keys(self.other_by), set(selected)
+            own = {
+                index
+                for name in table.schema.open_fields.keys() & {*self.other_by, *self.other_where}
+                for index, word in enumerate(table.written_words(name))
+                if table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]
+            }
+            for index in own:
+                amount = abs(table.column(self.other)[index] or ZERO)
+                whole += amount
+                if index in counted:
+                    within[keys[index]] = within.get(keys[index], ZERO) + amount
+        return within, whole
 
     def other_sums(self, others: Sequence[Resource], period: Period) -> dict[Series, Decimal] | None:
         """Return the sums of the other item's tables, by ``other_by``; None where they leave out a day."""
