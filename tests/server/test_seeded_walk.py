@@ -24,6 +24,7 @@ import pytest
 
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import days_of, read_log
+from generator._internal.records.stored_files import canonical_path
 from tests.support.cli import cunwu
 from tests.support.publish import walk_edits
 from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
@@ -82,7 +83,7 @@ def _paid(text: tuple[str, ...]) -> Decimal:
 def _facts(told: dict[str, Any]) -> tuple[str, ...]:
     """Return what the report may never say otherwise; a later unit changes sums, and a mask words."""
     moved = _MOVED.search("\n".join(told["changes"]))
-    return told["file"], told["kind"], told["day"], moved[0] if moved else ""
+    return canonical_path(told["file"]), told["kind"], told["day"], moved[0] if moved else ""
 
 
 class Walk:
@@ -234,7 +235,7 @@ class Walk:
         return pages, years
 
     def _corrections(self) -> Counter[tuple[str, str]]:
-        told = Counter((one["file"], json.dumps([one["kind"], one["changes"]])) for one in self.report)
+        told = Counter((_facts(one)[0], json.dumps([one["kind"], one["changes"]])) for one in self.report)
         # The report lists a change that waits behind a rollback at once; the page does when it is served.
         for slug in VILLAGES:
             for page in (self.server.www / "current" / slug).glob("*/20*/index.html"):
