@@ -12,6 +12,7 @@ fields:
   - {name: 施行日, type: date, example: "2026-02-01", constraints: {required: true}}
   - {name: 截止日, type: date, example: "2026-12-31"}
 primaryKey: [序号]
+row: {title: 事项, amount: 工作经费, notes: [委托部门]}
 disclosure:
   category: services
   question: 村里替哪些部门办事，给经费没有？

@@ -12,6 +12,7 @@ fields:
   - {name: 服务, type: string, example: 统一防治、统一采购农资, constraints: {required: true, maxLength: 100}}
   - {name: 本年活动, type: integer, unit: 次, example: "5", constraints: {minimum: "0"}}
 primaryKey: [组织]
+row: {title: 组织, outcome: 服务, notes: [类型], facts: [会员]}
 disclosure:
   category: community
   question: 村里有哪些种养协会和合作社，能帮我做什么？

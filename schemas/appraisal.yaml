@@ -15,6 +15,7 @@ fields:
   - {name: 上年结果, type: string, example: 称职, constraints: {enum: [优秀, 称职, 基本称职, 不称职]}}
   - {name: 说明, type: string, role: text, constraints: {maxLength: 200}}
 primaryKey: [职务, 姓名]
+row: {title: 姓名, outcome: 职务, facts: [优秀, 称职, 基本称职, 不称职], state: 结果, done: [优秀, 称职]}
 disclosure:
   category: supervision
   question: 大家给干部打了多少分？

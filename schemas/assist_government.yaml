@@ -14,6 +14,7 @@ fields:
   - {name: 本年累计到账, type: number, unit: 元, step: "0.01", example: "6000.00", aliases: [累计到账], constraints: {required: true, minimum: "0"}}
   - {name: 完成情况, type: string, example: 巡护 64 次，无火情, constraints: {required: true, maxLength: 100}}
 primaryKey: [序号]
+row: {title: 事项, outcome: 完成情况, facts: [到账, 支出, 结余]}
 disclosure:
   category: affairs
   question: 村里替政府做了哪些事，钱给够没有，怎么用的？

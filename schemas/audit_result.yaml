@@ -23,6 +23,7 @@ parts:
       - {name: 金额, type: number, unit: 元, step: "0.01", example: "2460.00", constraints: {required: true, minimum: "0"}}
       - {name: 说明, type: string, role: text, constraints: {maxLength: 200}}
     primaryKey: [范围]
+    row: {title: 范围, outcome: 说明, facts: [发现问题, 已整改]}
 disclosure:
   category: supervision
   question: 干部任期内的账审过没有，有问题改了没有？

@@ -25,6 +25,7 @@ parts:
       - {name: 年末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 年末数}
   负债:
     title: 负债
     fields:
@@ -33,6 +34,7 @@ parts:
       - {name: 年末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 年末数}
   所有者权益:
     title: 所有者权益
     fields:
@@ -41,6 +43,7 @@ parts:
       - {name: 年末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 年末数}
 disclosure:
   category: finance
   question: 村里的家底有多厚，欠了多少债？

@@ -13,6 +13,7 @@ fields:
   - {name: 批准文号, type: string, example: 清溪府发〔2022〕31 号, constraints: {required: true, maxLength: 60}}
   - {name: 说明, type: string, constraints: {maxLength: 200}}
 primaryKey: [批准日, 原名称]
+row: {title: 原名称, outcome: 说明, notes: [批准日], facts: [现名称], state: 类型}
 disclosure:
   category: affairs
   question: 我们村什么时候并的，旧代码还算不算数？

@@ -13,6 +13,7 @@ fields:
   - {name: 届满日, type: date, example: "2028-11-14", constraints: {required: true}}
   - {name: 联系, type: string, example: 社区服务中心转, constraints: {maxLength: 40}}
 primaryKey: [组织]
+row: {title: 组织, outcome: 范围, notes: [产生方式], facts: [召集]}
 disclosure:
   category: community
   question: 我们院里谁在牵头，是怎么选出来的？

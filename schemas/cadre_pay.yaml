@@ -13,6 +13,7 @@ fields:
   - {name: 标准依据, type: string, example: 清溪镇发〔2025〕3 号, constraints: {maxLength: 60}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 岗位, amount: 发放金额, notes: [人数, 标准, 数量]}
 disclosure:
   category: finance
   question: 村干部和误工的人各领多少，按什么标准？

@@ -16,6 +16,7 @@ fields:
   - {name: 结束日, type: date, example: "2026-12-31", constraints: {required: true}}
   - {name: 进展, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 项目, outcome: 进展, facts: [总资金, 已使用, 受益人数]}
 disclosure:
   category: projects
   question: 中央拨的钱在县里做了什么，多少人受益？

@@ -10,6 +10,7 @@ fields:
   - {name: 已反馈, type: integer, unit: 件, example: "9", constraints: {required: true, minimum: "0"}}
   - {name: 截止日, type: date, example: "2026-09-30", role: date, constraints: {required: true}}
 primaryKey: [类别]
+row: {title: 类别, facts: [受理, 已办结, 办结中查实], remaining: 正在办理}
 disclosure:
   category: supervision
   question: 反映上去的问题，查了多少，办完多少？

@@ -14,6 +14,7 @@ fields:
   - {name: 章程通过日, type: date, example: "2026-04-30"}
   - {name: 说明, type: string, constraints: {maxLength: 200}}
 primaryKey: [登记日, 统一社会信用代码]
+row: {title: 名称, notes: [登记日], facts: [法定代表人], state: 事由}
 disclosure:
   category: affairs
   question: 村集体登记了没有，谁是法定代表人，章程哪年通过的？

@@ -10,6 +10,7 @@ fields:
   - {name: 成立日, type: date, example: "2026-05-12", role: date, constraints: {required: true}}
   - {name: 找他们, type: string, example: 和事堂，每周三上午, constraints: {maxLength: 60}}
 primaryKey: [委员会]
+row: {title: 委员会, outcome: 管什么, facts: [找他们]}
 disclosure:
   category: election
   question: 调解、治安、卫生这些事，分别找哪个委员会？

@@ -15,6 +15,7 @@ fields:
   - {name: 落实日, type: date, example: "2026-07-20"}
   - {name: 说明, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 事项, outcome: 商定, notes: [协商日], facts: [参加人数], state: 落实, unfinished: [正在落实, 提请会议表决], done: [已落实]}
 disclosure:
   category: community
   question: 大家商量过什么，说定的事办了没有？

@@ -23,6 +23,7 @@ parts:
       - {name: 弃权, type: integer, unit: 人, example: "2", constraints: {required: true, minimum: "0"}}
       - {name: 意见, type: string, constraints: {maxLength: 200}}
     primaryKey: [项目, 日期]
+    row: {title: 项目, amount: 预算, facts: [赞成, 反对]}
   未通过:
     title: 未通过的项目
     fields:
@@ -37,6 +38,7 @@ parts:
       - {name: 弃权, type: integer, unit: 人, example: "2", constraints: {required: true, minimum: "0"}}
       - {name: 意见, type: string, constraints: {maxLength: 200}}
     primaryKey: [项目, 日期]
+    row: {title: 项目, outcome: 意见, amount: 预算, facts: [赞成, 反对]}
 disclosure:
   category: community
   question: 议事会批了哪些项目，票够不够？

@@ -27,6 +27,7 @@ parts:
       - {name: 预算, type: number, unit: 元, step: "0.01", example: "15000.00", constraints: {required: true, minimum: "0"}}
       - {name: 结算, type: number, unit: 元, step: "0.01", example: "14200.00", constraints: {required: true, minimum: "0"}}
     primaryKey: [工程]
+    row: {title: 工程, amount: 结算, facts: [预算]}
   报价:
     title: 比选报价
     fields:
@@ -34,6 +35,7 @@ parts:
       - {name: 报价, type: number, unit: 元, step: "0.01", example: "34500.00", constraints: {required: true, minimum: "0"}}
       - {name: 结果, type: string, example: 中选, constraints: {required: true, enum: [中选, 未中选]}}
     primaryKey: [单位]
+    row: {title: 单位, amount: 报价, state: 结果, done: [中选]}
   步骤:
     title: 经过
     fields:

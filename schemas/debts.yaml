@@ -14,6 +14,7 @@ fields:
   - {name: 约定日, type: date, example: "2026-12-31", aliases: [到期日]}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 对方, outcome: 事由, amount: 期末余额, facts: [约定日], state: 种类}
 disclosure:
   category: finance
   question: 谁欠村里的钱，村里又欠谁的钱，什么时候还？

@@ -17,6 +17,7 @@ parts:
       - {name: 事项, type: string, example: 组织民主协商, role: lead, constraints: {required: true, maxLength: 60}}
       - {name: 依据, type: string, constraints: {maxLength: 200}}
     primaryKey: [序号]
+    row: {title: 事项, notes: [依据]}
   协助:
     title: 依法协助政府工作事项
     fields:
@@ -24,6 +25,7 @@ parts:
       - {name: 事项, type: string, example: 协助社会救助工作, role: lead, constraints: {required: true, maxLength: 60}}
       - {name: 主管部门, type: string, example: 县民政局, constraints: {required: true, maxLength: 40}}
     primaryKey: [序号]
+    row: {title: 事项, notes: [主管部门]}
   用印:
     title: 印章使用范围
     fields:
@@ -32,6 +34,7 @@ parts:
       - {name: 办理要件, type: string, example: 会议决议, constraints: {required: true, maxLength: 200}}
       - {name: 批准, type: string, example: 村委会主任, constraints: {required: true, maxLength: 40}}
     primaryKey: [序号]
+    row: {title: 事项, outcome: 办理要件, facts: [批准]}
   准入:
     title: 工作准入登记
     fields:
@@ -44,6 +47,7 @@ parts:
       - {name: 开始日, type: date, example: "2026-03-01"}
       - {name: 有效期止, type: date, example: "2026-12-31"}
     primaryKey: [编号]
+    row: {title: 事项, amount: 经费, notes: [申请部门], facts: [批准]}
 disclosure:
   category: affairs
   question: 村里盖章管哪些事，新派的活有没有批准、有没有钱？

@@ -43,6 +43,7 @@ parts:
       - {name: 金额, type: number, unit: 元, step: "0.01", example: "7280.00", role: amount, constraints: {required: true, minimum: "0"}}
       - {name: 每份, type: number, unit: 元, step: "0.01", example: "50.00"}
     primaryKey: [组]
+    row: {title: 组, amount: 金额, notes: [份额], facts: [每份]}
 disclosure:
   category: finance
   question: 集体一年赚了多少，公家留多少，每一份分多少？

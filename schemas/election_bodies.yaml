@@ -10,6 +10,7 @@ fields:
   - {name: 成立日, type: date, example: "2026-02-02", role: date, constraints: {required: true}}
   - {name: 结束日, type: date, example: "2026-06-30"}
 primaryKey: [机构]
+row: {title: 机构, outcome: 职责, facts: [牵头]}
 disclosure:
   category: election
   question: 镇里哪些人在管换届，有问题找哪个组？

@@ -10,6 +10,7 @@ fields:
   - {name: 本周完成, type: string, example: 推选出选举委员会七人, constraints: {required: true, maxLength: 200}}
   - {name: 下周要做, type: string, example: 选民登记, constraints: {maxLength: 200}}
 primaryKey: [周, 村]
+row: {title: 村, outcome: 本周完成, notes: [止], state: 阶段}
 disclosure:
   category: election
   question: 换届这一周走到哪一步了？

@@ -25,6 +25,7 @@ parts:
       - {name: 竞选职务, type: string, example: 主任, constraints: {required: true, maxLength: 200}}
       - {name: 承诺, type: string, example: 每月二十日在院坝会上说账, role: text, constraints: {required: true, maxLength: 200}}
     primaryKey: [次序]
+    row: {title: 候选人, outcome: 承诺, facts: [竞选职务]}
   工作人员:
     title: 工作人员
     fields:
@@ -33,6 +34,7 @@ parts:
       - {name: 会场, type: string, example: 中心会场, constraints: {required: true, maxLength: 200}}
       - {name: 候选人或近亲属, type: string, example: 否, constraints: {enum: [是, 否]}}
     primaryKey: [岗位, 来自, 会场]
+    row: {title: 岗位, notes: [来自, 会场]}
 disclosure:
   category: election
   question: 选举那天是怎样开会、唱票、计票和公布结果的？

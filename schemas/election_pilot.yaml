@@ -10,6 +10,7 @@ fields:
   - {name: 总结日, type: date, example: "2026-06-10"}
   - {name: 做法, type: string, role: text, constraints: {maxLength: 400}}
 primaryKey: [编号]
+row: {title: 试点内容, outcome: 做法, notes: [村]}
 disclosure:
   category: election
   question: 哪些村先试着换届，试出了什么办法？

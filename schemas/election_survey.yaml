@@ -10,6 +10,7 @@ fields:
   - {name: 复核日, type: date, example: "2026-01-23"}
   - {name: 承办, type: string, example: 包村干部, constraints: {required: true, maxLength: 40}}
 primaryKey: [编号]
+row: {title: 摸底事项, notes: [村], facts: [完成日]}
 disclosure:
   category: election
   question: 换届前该做的摸底做完了没有，哪天做完的？

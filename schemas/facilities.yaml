@@ -19,6 +19,7 @@ parts:
       - {name: 收费, type: string, example: 午餐每餐 6 元, constraints: {maxLength: 60}}
       - {name: 开放, type: string, example: "每天 8:00–17:00", constraints: {maxLength: 60}}
     primaryKey: [设施]
+    row: {title: 设施, outcome: 开放, notes: [收费], facts: [运营]}
   儿童设施:
     title: 儿童设施
     fields:
@@ -30,12 +31,14 @@ parts:
       - {name: 收费, type: string, example: 不收费, constraints: {maxLength: 60}}
       - {name: 开放, type: string, example: "周末和寒暑假 9:00–17:00", constraints: {maxLength: 60}}
     primaryKey: [设施]
+    row: {title: 设施, outcome: 开放, notes: [收费], facts: [运营]}
   经费:
     title: 运行经费来源
     fields:
       - {name: 来源, type: string, example: 县民政运行补助, role: lead, constraints: {required: true, maxLength: 40}}
       - {name: 金额, type: number, unit: 元, step: "0.01", example: "20000.00", role: amount, constraints: {required: true, minimum: "0"}}
     primaryKey: [来源]
+    row: {title: 来源, amount: 金额}
 disclosure:
   category: services
   question: 老人和孩子有哪些去处，收不收费，谁在管？

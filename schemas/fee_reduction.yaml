@@ -12,6 +12,7 @@ fields:
   - {name: 减免金额, type: number, unit: 元, step: "0.01", example: "38400.00", role: amount, constraints: {required: true, minimum: "0"}}
   - {name: 施行日, type: date, example: "2025-04-01", role: date}
 primaryKey: [行次]
+row: {title: 单位, outcome: 收费项目, amount: 减免金额, facts: [每家少收, 企业]}
 disclosure:
   category: services
   question: 哪些协会少收了费，每家少多少，一共减了多少？

@@ -18,6 +18,7 @@ fields:
   - {name: 项目, type: string, example: 发包收入, role: lead, aliases: [科目, 会计科目, 收入类别, 支出类别, 收入来源, 支出用途, 名称, 明细, 月份, item, line item, category, month], fillers: [收支, 收入, 支出, 名称, 内容, income, expense, name], constraints: {required: true, maxLength: 40}}
   - {name: 金额, type: number, unit: 元, step: "0.01", example: "18000.00", role: amount, aliases: ["金额(元)", 合计, 发生额, 实际数, 决算数, 本季度, 收入, 支出, 期初余额, 期末余额, 上期结余, 余额, 结余, amount, actual, income, revenue, expense, expenses, expenditure, 本期, 本月, 本季, 本年, 发生数, 数额], derived: true, fillers: [本期, 本月, 本季, 本季度, 本年, 本年度, 实际, 发生, 合计, 金额, 数, total, amount, actual, this period], constraints: {required: true}}
   - {name: 说明, type: string, aliases: [备注, note, notes, remark, remarks, description], constraints: {maxLength: 100}}
+row: {title: 项目, amount: 金额, notes: [主体, 类别]}
 unshown: [期间, 季度, 笔数, 占比, 比例, 预算, 预算数, 预算金额, period, quarter, budget]
 glossary:
   序号: ["no", "#", id]

@@ -11,6 +11,7 @@ fields:
   - {name: 已解决, type: integer, unit: 条, example: "9", constraints: {required: true, minimum: "0"}}
   - {name: 还没解决的, type: string, role: text, constraints: {maxLength: 200}}
 primaryKey: [日期, 组, 形式]
+row: {title: 谈什么, notes: [日期, 组], facts: [提出意见, 已解决, 还没解决的]}
 disclosure:
   category: community
   question: 开会提的意见，解决了几条？

@@ -17,6 +17,7 @@ parts:
       - {name: 户数, type: integer, unit: 户, example: "128", constraints: {required: true, minimum: "0"}}
       - {name: 联系, type: string, example: 便民服务站转, constraints: {maxLength: 40}}
     primaryKey: [网格]
+    row: {title: 网格, outcome: 范围, facts: [网格长, 联系]}
   巡逻:
     title: 巡逻
     fields:
@@ -26,6 +27,7 @@ parts:
       - {name: 发现, type: string, example: 堤脚渗水一处, constraints: {required: true, maxLength: 120}}
       - {name: 处理日, type: date, example: "2026-06-28"}
       - {name: 处理, type: string, example: 当晚沙袋压住, constraints: {maxLength: 120}}
+    row: {title: 发现, outcome: 处理, notes: [发现日, 路线]}
 disclosure:
   category: community
   question: 我家归哪个网格，谁负责，巡逻发现的事处理了吗？

@@ -14,6 +14,7 @@ fields:
   - {name: 结果, type: string, example: 错开清早做饭时间，七点停水, role: text, constraints: {required: true, maxLength: 200}}
   - {name: 落实, type: string, example: 已办, constraints: {maxLength: 200}}
 primaryKey: [组, 日期, 议题]
+row: {title: 议题, outcome: 结果, notes: [日期, 组], facts: [落实]}
 disclosure:
   category: community
   question: 我们组里上个月议了什么事，定下来没有？

@@ -18,6 +18,7 @@ fields:
   - {name: 批准日, type: date, example: "2026-06-15", role: date, aliases: [批准日期, 批准时间, 审批日期, 审批时间], constraints: {required: true}}
   - {name: 批准书号, type: string, example: 农宅字 2026-011, aliases: [批准文号, 宅基地批准书号], constraints: {maxLength: 40}}
 primaryKey: [编号]
+row: {title: 申请人, amount: 批准面积, notes: [组, 建房类型]}
 disclosure:
   category: services
   question: 宅基地怎么批，批给了谁，批了多大？

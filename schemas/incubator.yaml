@@ -11,6 +11,7 @@ fields:
   - {name: 开展项目, type: integer, unit: 个, example: "4", constraints: {required: true, minimum: "0"}}
   - {name: 开放, type: string, example: "周一至周五 9:00–17:00", constraints: {maxLength: 60}}
 primaryKey: [站点]
+row: {title: 站点, facts: [开展项目, 课程讲座, 培训]}
 disclosure:
   category: community
   question: 孵化中心和社工站一年做了什么，多少人受益？

@@ -21,6 +21,7 @@ parts:
       - {name: 期末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 期末数}
   负债:
     title: 负债
     fields:
@@ -29,6 +30,7 @@ parts:
       - {name: 期末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 期末数}
   所有者权益:
     title: 所有者权益
     fields:
@@ -37,6 +39,7 @@ parts:
       - {name: 期末数, type: number, unit: 元, step: "0.01", example: "590000.00", constraints: {required: true}}
       - {name: 备注, type: string, constraints: {maxLength: 60}}
     primaryKey: [项目]
+    row: {title: 项目, amount: 期末数}
 disclosure:
   category: finance
   question: 到这个季度末，村里有多少家底，欠多少债？

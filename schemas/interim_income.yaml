@@ -19,6 +19,7 @@ parts:
       - {name: 项目, type: string, example: 经营收入, role: lead, constraints: {required: true, maxLength: 40}}
       - {name: 本期数, type: number, unit: 元, step: "0.01", example: "9000.00"}
       - {name: 本年累计, type: number, unit: 元, step: "0.01", example: "30000.00"}
+    row: {title: 项目, amount: 本期数, facts: [本年累计]}
 disclosure:
   category: finance
   question: 这个季度集体赚了多少，今年一共赚了多少？

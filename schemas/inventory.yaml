@@ -14,6 +14,7 @@ fields:
   - {name: 原因, type: string, example: 受潮结块 2 袋, constraints: {maxLength: 200}}
   - {name: 处理, type: string, example: 经村务监督委员会核实后核销, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 名称, outcome: 原因, facts: [账面数, 核实数], state: 结果, done: [相符]}
 disclosure:
   category: assets
   question: 账上写的东西，实际还在不在？

@@ -12,6 +12,7 @@ fields:
   - {name: 状态, type: string, example: 进行中, role: stage, constraints: {required: true, enum: [已完成, 进行中, 未履行, 已退回]}}
   - {name: 结果, type: string, example: 已来 3 次, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 认领事项, outcome: 结果, notes: [单位], state: 状态, unfinished: [进行中, 未履行], done: [已完成]}
 disclosure:
   category: community
   question: 驻区单位答应办的事，办成了没有？

@@ -20,6 +20,7 @@ fields:
   - {name: 同意人数, type: integer, unit: 人, example: "688", constraints: {minimum: "0"}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 补偿种类, outcome: 项目, amount: 收到, facts: [分配到户, 集体留用], remaining: 未分配}
 disclosure:
   category: finance
   question: 征地补了多少钱，集体留多少，分给了多少户？

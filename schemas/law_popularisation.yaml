@@ -17,6 +17,7 @@ parts:
       - {name: 地点, type: string, example: 村委会坝子, constraints: {required: true}}
       - {name: 人次, type: integer, unit: 人次, example: "46", constraints: {required: true, minimum: "0"}}
     primaryKey: [日期, 主题]
+    row: {title: 主题, notes: [日期, 形式, 人次]}
 disclosure:
   category: services
   question: 今年讲了哪些法，讲了几场，多少人听？

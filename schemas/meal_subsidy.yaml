@@ -13,6 +13,7 @@ fields:
   - {name: 金额, type: number, unit: 元, step: "0.01", example: "2360.00", role: amount, aliases: [金额(元), 补贴金额], constraints: {required: true, minimum: "0"}}
   - {name: 备注, type: string, constraints: {maxLength: 60}}
 primaryKey: [行次]
+row: {title: 项目, amount: 金额, notes: [月份, 数量, 标准]}
 disclosure:
   category: welfare
   question: 老人吃饭补了多少人次，每餐补多少，一共多少钱？

@@ -12,6 +12,7 @@ fields:
   - {name: 期限, type: date, example: "2026-11-07"}
   - {name: 做法, type: string, example: 先量水，再排班, role: text, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 类型, outcome: 做法, notes: [受理日], state: 结果, unfinished: [正在调], done: [调成]}
 disclosure:
   category: community
   question: 有了矛盾找谁调，调成了多少？

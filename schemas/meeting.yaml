@@ -27,6 +27,7 @@ parts:
       - {name: 反对, type: integer, unit: 人, example: "2", role: "no", constraints: {required: true, minimum: "0"}}
       - {name: 弃权, type: integer, unit: 人, example: "1", role: abstained, constraints: {required: true, minimum: "0"}}
     primaryKey: [会议, 日期]
+    row: {title: 会议, notes: [日期], facts: [应到, 实到, 同意, 反对, 弃权]}
   决定:
     title: 决定的事项
     optional: true
@@ -36,6 +37,7 @@ parts:
       - {name: 关联, type: string, role: link, description: 说的是哪份合同、哪项工程，如「合同 2024-03」, constraints: {maxLength: 200}}
       - {name: 金额, type: number, unit: 元, step: "0.01", example: "3000.00", role: amount, constraints: {minimum: "0"}}
       - {name: 期限, type: date, role: until, description: 缓交的，缓到哪一天}
+    row: {title: 事项, amount: 金额, facts: [期限], state: 结果, done: [同意]}
   落实:
     title: 落实情况
     fields:
@@ -44,6 +46,7 @@ parts:
       - {name: 完成日, type: date, example: "2026-08-06", role: date}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, outcome: 说明, facts: [计划日, 完成日]}
 disclosure:
   category: affairs
   question: 这件事是谁定的，多少人同意？

@@ -16,6 +16,7 @@ parts:
       - {name: 平台, type: string, example: 河心微邻里公众号, role: lead, constraints: {required: true, maxLength: 40}}
       - {name: 用途, type: string, example: 收集微心愿、发布活动, constraints: {required: true, maxLength: 100}}
     primaryKey: [平台]
+    row: {title: 平台, outcome: 用途}
   微组织:
     title: 微组织
     fields:
@@ -24,6 +25,7 @@ parts:
       - {name: 人数, type: integer, unit: 人, example: "18", constraints: {required: true, minimum: "0"}}
       - {name: 备案, type: string, example: 镇备案, constraints: {enum: [民政登记, 镇备案, 未备案]}}
     primaryKey: [组织]
+    row: {title: 组织, notes: [类别, 人数], state: 备案}
   微项目:
     title: 微项目
     fields:
@@ -34,6 +36,7 @@ parts:
       - {name: 资金, type: number, unit: 元, step: "0.01", example: "2400.00", role: amount, constraints: {required: true, minimum: "0"}}
       - {name: 结果, type: string, example: 已完成, role: stage, constraints: {required: true, enum: [已完成, 进行中, 已取消]}}
     primaryKey: [项目]
+    row: {title: 项目, outcome: 承办, amount: 资金, notes: [日期], facts: [参加], state: 结果, unfinished: [进行中], done: [已完成]}
 disclosure:
   category: community
   question: 身边的小平台小组织办了哪些小事，花了多少钱？

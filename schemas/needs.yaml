@@ -14,6 +14,7 @@ fields:
   - {name: 办结日, type: date, example: "2026-04-22"}
   - {name: 状态, type: string, example: 已办结, role: stage, constraints: {required: true, enum: [已办结, 办理中, 待立项, 未立项已说明]}}
 primaryKey: [编号]
+row: {title: 需求, outcome: 对应项目, notes: [提出日], state: 状态, unfinished: [办理中, 待立项], done: [已办结]}
 disclosure:
   category: services
   question: 大家提的需求，哪些立了项，哪些办成了？

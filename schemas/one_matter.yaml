@@ -31,6 +31,7 @@ parts:
       - {name: 类别, type: string, example: 最低生活保障对象, role: lead, constraints: {required: true, maxLength: 30}}
       - {name: 人数, type: integer, unit: 人, example: "12", constraints: {required: true, minimum: "0"}}
     primaryKey: [类别]
+    row: {title: 类别, amount: 人数}
   步骤:
     title: 经过
     fields:
@@ -50,6 +51,7 @@ parts:
       - {name: 反对, type: integer, unit: 人, example: "3", role: "no", constraints: {required: true, minimum: "0"}}
       - {name: 弃权, type: integer, unit: 人, example: "2", role: abstained, constraints: {required: true, minimum: "0"}}
     primaryKey: [会议, 日期]
+    row: {title: 会议, notes: [日期], facts: [应到, 实到, 同意, 反对, 弃权]}
 disclosure:
   category: projects
   question: 大家凑钱办的这件事，每人出多少，总共花多少？

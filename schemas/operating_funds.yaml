@@ -13,6 +13,7 @@ fields:
   - {name: 结余, type: number, unit: 元, step: "0.01", example: "1000.00", role: closing, aliases: [期末余额], derived: true, constraints: {required: true, minimum: "0"}}
   - {name: 说明, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 经费项目, amount: 结余, facts: [实际到账, 使用]}
 disclosure:
   category: finance
   question: 保运转的钱到位了没有，够不够用？

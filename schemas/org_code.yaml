@@ -12,6 +12,7 @@ fields:
   - {name: 状态, type: string, example: 有效, constraints: {enum: [有效, 已换发]}}
   - {name: 说明, type: string, constraints: {maxLength: 200}}
 primaryKey: [发证日, 统一社会信用代码]
+row: {title: 名称, outcome: 统一社会信用代码, notes: [发证日, 事由], facts: [法定代表人], state: 状态, done: [有效]}
 disclosure:
   category: affairs
   question: 村委会的证是真的吗，法定代表人换了没有？

@@ -13,6 +13,7 @@ fields:
   - {name: 常住人口, type: integer, unit: 人, example: "1361", constraints: {required: true, minimum: "0"}}
   - {name: 面积, type: number, unit: 平方公里, step: "0.01", example: "23.60", constraints: {minimum: "0"}}
 primaryKey: [镇]
+row: {title: 镇, facts: [建制村, 社区, 小组合计, 常住人口]}
 disclosure:
   category: affairs
   question: 县里有多少个村、多少个组、多少人？

@@ -14,6 +14,7 @@ fields:
   - {name: 物业, type: string, example: 示范县安居物业公司, constraints: {maxLength: 40}}
   - {name: 说明, type: string, constraints: {maxLength: 100}}
 primaryKey: [小区]
+row: {title: 小区, outcome: 组织, facts: [业主总数, 同意, 届满日]}
 disclosure:
   category: community
   question: 小区有没有业委会，多少人同意成立的，管到哪天？

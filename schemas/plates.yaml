@@ -10,6 +10,7 @@ fields:
   - {name: 处理日, type: date}
   - {name: 原挂牌部门, type: string, constraints: {maxLength: 40}}
 primaryKey: [牌子]
+row: {title: 牌子, notes: [位置], state: 处理, unfinished: [待摘除], done: [保留]}
 disclosure:
   category: affairs
   question: 村里到底该挂几块牌子？

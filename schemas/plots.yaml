@@ -20,6 +20,7 @@ parts:
       - {name: 地块, type: string, example: 东 1, constraints: {required: true, unique: true}}
       - {name: 面积, type: number, unit: 平方米, step: "0.01", example: "60.00", role: amount, aliases: [面积(平方米)], constraints: {required: true, minimum: "0"}}
     primaryKey: [户号]
+    row: {title: 户号, amount: 面积, notes: [地块]}
 disclosure:
   category: assets
   question: 菜园地怎么分的，每户一样多吗，还剩多少？

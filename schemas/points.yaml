@@ -12,6 +12,7 @@ fields:
   - {name: 结余, type: integer, unit: 分, example: "85", role: balance, derived: true, constraints: {required: true}}
   - {name: 审定, type: string, example: 二组积分评议小组}
 primaryKey: [编号]
+row: {title: 户号, outcome: 事由, amount: [得分, 扣兑], notes: [日期], facts: [结余]}
 disclosure:
   category: community
   question: 哪一户为什么加分扣分，换了什么，还剩多少分？

@@ -12,6 +12,7 @@ fields:
   - {name: 说的是什么, type: string, example: 每亩 110 元，按实际耕种面积发, role: text, constraints: {required: true, maxLength: 400}}
   - {name: 在哪里看全文, type: string, example: 县政府网站政策文件栏, constraints: {maxLength: 200}}
 primaryKey: [文号]
+row: {title: 标题, outcome: 说的是什么, notes: [文号], state: 状态, done: [有效]}
 disclosure:
   category: affairs
   question: 这事是哪份文件规定的，现在还管用吗？

@@ -22,6 +22,7 @@ fields:
   - {name: 备注, type: string, constraints: {maxLength: 100}}
   - {name: 票据, type: string, role: receipts, optional: true, description: 票据的照片或 PDF，每张一句说明和一个指纹}
 primaryKey: [项目号]
+row: {title: 项目, outcome: 施工单位, amount: 已付, facts: [项目号, 合同价, 结算价, 验收情况], state: 进度, unfinished: [未开工, 施工中, 停工], done: [已验收]}
 disclosure:
   category: projects
   question: 工程花多少钱，做到哪一步，付了多少？

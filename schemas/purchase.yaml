@@ -18,6 +18,7 @@ fields:
   - {name: 验收, type: string, example: 期中合格, constraints: {required: true, enum: [未验收, 期中合格, 合格, 不合格, 整改中]}}
   - {name: 票据, type: string, role: receipts, optional: true, description: 票据的照片或 PDF，每张一句说明和一个指纹}
 primaryKey: [编号]
+row: {title: 项目, outcome: 承接单位, amount: 合同金额, facts: [已付], state: 验收, unfinished: [未验收, 整改中], done: [合格, 期中合格]}
 disclosure:
   category: services
   question: 政府花钱请谁做服务，做得怎么样？

@@ -12,6 +12,7 @@ fields:
   - {name: 参加部门, type: string, example: 组织、纪检、公安、司法, constraints: {required: true, maxLength: 200}}
   - {name: 部门数, type: integer, unit: 个, example: "4", constraints: {minimum: "0"}}
 primaryKey: [批次]
+row: {title: 村, outcome: 职务, notes: [联审日], facts: [送审, 通过]}
 disclosure:
   category: election
   question: 候选人审过没有，多少人通过？

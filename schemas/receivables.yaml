@@ -13,6 +13,7 @@ fields:
   - {name: 约定日, type: date, example: "2026-03-31", aliases: [约定还款日期, 到期日, 还款日期, 约定日期]}
   - {name: 催收情况, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 对方, outcome: 事由, amount: 尚欠, facts: [约定日]}
 disclosure:
   category: finance
   question: 哪些钱该收还没收回来，拖了多久？

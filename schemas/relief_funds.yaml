@@ -18,6 +18,7 @@ fields:
   - {name: 保管, type: string, example: 村保管员}
   - {name: 核对, type: string, example: 村务监督委员会}
 primaryKey: [编号]
+row: {title: 名称, outcome: 用途, facts: [接收, 使用, 结存]}
 disclosure:
   category: welfare
   question: 救灾的钱和东西收了多少，发到哪里，还剩多少？

@@ -14,6 +14,7 @@ fields:
   - {name: 经营方式, type: string, example: 发包, optional: true, description: 没有分开写面积的，写怎样用, aliases: [使用状况, 使用情况, 利用情况, 利用现状, 经营状况, 经营情况, 使用现状, 现状, 使用方式, 开发利用情况], constraints: {maxLength: 60}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
+row: {title: 名称, amount: 面积, notes: [种类, 经营方式]}
 disclosure:
   category: assets
   question: 集体的地、山、塘有多少，哪些包出去了，哪些闲着？

@@ -11,6 +11,7 @@ fields:
   - {name: 开始日, type: date, example: "2026-01-05", role: date, constraints: {required: true}}
   - {name: 结束日, type: date, example: "2026-12-31"}
 primaryKey: [村, 专项]
+row: {title: 村, outcome: 专项, facts: [包村领导, 驻村干部]}
 disclosure:
   category: election
   question: 我们村归镇里谁管，找谁？

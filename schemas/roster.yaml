@@ -26,6 +26,7 @@ parts:
       - {name: 兼任, type: string, constraints: {maxLength: 60}}
       - {name: 近亲属, type: string, example: 没有, constraints: {enum: [没有, 与其他成员是近亲属]}}
     primaryKey: [组织, 职务, 姓名]
+    row: {title: 姓名, outcome: 职务, notes: [组织], facts: [届满日]}
 disclosure:
   category: election
   question: 现在村里谁在当干部，当到什么时候？

@@ -14,6 +14,7 @@ fields:
   - {name: 会议决议, type: string, example: 2026-06-26 村民代表会议, constraints: {maxLength: 60}}
   - {name: 备注, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 用印内容, notes: [用印日], facts: [批准人]}
 disclosure:
   category: supervision
   question: 村里的公章盖了什么，谁批的？

@@ -13,6 +13,7 @@ fields:
   - {name: 网上办, type: string, example: 能, constraints: {required: true, enum: [能, 不能]}}
   - {name: 主管部门, type: string, example: 县人力社保局}
 primaryKey: [序号]
+row: {title: 事项, outcome: 材料, notes: [窗口, 收费], facts: [承诺时限]}
 disclosure:
   category: services
   question: 这件事在哪个窗口办，带什么，几天办好，收不收钱？

@@ -14,6 +14,7 @@ fields:
   - {name: 签约日, type: date, example: "2025-11-20", role: date}
   - {name: 到期日, type: date, example: "2028-11-19"}
 primaryKey: [序号]
+row: {title: 模块, outcome: 用途, amount: 合同金额, facts: [采集数据]}
 disclosure:
   category: services
   question: 平台收集我的什么信息，花了多少钱？

@@ -9,6 +9,7 @@ fields:
   - {name: 年末, type: integer, unit: 家, example: "6", constraints: {required: true, minimum: "0"}}
   - {name: 说明, type: string, constraints: {maxLength: 100}}
 primaryKey: [类型]
+row: {title: 类型, amount: 年末, facts: [新登记, 注销]}
 disclosure:
   category: community
   question: 一年里社会组织多了几家，少了几家？

@@ -17,6 +17,7 @@ fields:
   - {name: 得分, type: number, unit: 分, step: "0.1", example: "88.5", constraints: {minimum: "0"}}
   - {name: 状态, type: string, example: 已结项, role: stage, constraints: {required: true, enum: [立项, 实施, 中期整改, 待末期评估, 已结项, 终止]}}
 primaryKey: [编号]
+row: {title: 项目, outcome: 承接机构, amount: 已付, facts: [合同金额], state: 状态, unfinished: [立项, 实施, 中期整改, 待末期评估], done: [已结项]}
 disclosure:
   category: projects
   question: 社工项目做到哪一步，谁评估的，钱付了多少？

@@ -14,6 +14,7 @@ fields:
   - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 本期的钱里，由别的单位直接付或代管的, constraints: {minimum: "0"}}
   - {name: 用在哪里, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
+row: {title: 资金名称, outcome: 用在哪里, facts: [收到, 使用, 结余]}
 disclosure:
   category: finance
   question: 专项的钱收到多少、用在哪里、还剩多少？

@@ -13,6 +13,7 @@ fields:
   - {name: 整改完成日, type: date}
   - {name: 差在哪里, type: string, role: text, constraints: {maxLength: 200}}
 primaryKey: [村, 标准]
+row: {title: 标准, outcome: 差在哪里, notes: [村], facts: [应查项, 达标项, 整改完成日]}
 disclosure:
   category: supervision
   question: 我们村达标了没有，差在哪里？

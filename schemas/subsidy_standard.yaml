@@ -15,6 +15,7 @@ fields:
   - {name: 怎样申请, type: string, optional: true, example: 到村便民服务站申请, aliases: [申请方式, 办理方式, 申领流程], constraints: {maxLength: 120}}
   - {name: 带什么, type: string, optional: true, example: 本人身份证件, aliases: [申请材料, 所需材料], constraints: {maxLength: 120}}
 primaryKey: [编号]
+row: {title: 项目, outcome: 对象, amount: 标准, facts: [发放时间]}
 disclosure:
   category: welfare
   question: 县里的补贴按什么标准发？

@@ -27,6 +27,7 @@ fields:
   - {name: 政策依据, type: string, optional: true, example: 县农发〔2026〕3号, aliases: [依据, 文号, 文件], fillers: [政策, 文件, 发放], constraints: {maxLength: 60}, heads: [依据, 文号]}
   - {name: 公示时间, type: string, optional: true, example: 2026年6月, aliases: [公示日期, 公示期], constraints: {maxLength: 60}}
   - {name: 备注, type: string, optional: true, aliases: [说明, note, notes, remarks, remark, comment, comments], constraints: {maxLength: 200}}
+row: {title: 补贴项目, amount: 金额, notes: [组, 户数, 人数, 标准]}
 glossary:
   序号: ["no", number]
   元: [yuan, cny, rmb, ¥]

@@ -19,6 +19,7 @@ parts:
       - {name: 特长, type: string, example: 会计, constraints: {maxLength: 40}}
       - {name: 与村（居）委会成员近亲属, type: string, example: 否, constraints: {required: true, enum: [是, 否]}}
     primaryKey: [姓名]
+    row: {title: 姓名, notes: [职务, 特长]}
   履职:
     title: 履职记录
     fields:
@@ -28,6 +29,7 @@ parts:
       - {name: 已改, type: integer, unit: 条, example: "2", constraints: {required: true, minimum: "0"}}
       - {name: 结果, type: string, role: text, constraints: {maxLength: 200}}
     primaryKey: [日期, 事项]
+    row: {title: 事项, outcome: 结果, notes: [日期], facts: [提出意见, 已改]}
 disclosure:
   category: supervision
   question: 谁在替我们看账，看出了什么？

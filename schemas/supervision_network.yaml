@@ -11,6 +11,7 @@ fields:
   - {name: 提出意见, type: integer, unit: 条, example: "3", constraints: {required: true, minimum: "0"}}
   - {name: 已改, type: integer, unit: 条, example: "3", constraints: {required: true, minimum: "0"}}
 primaryKey: [岗位]
+row: {title: 岗位, outcome: 监督什么, notes: [由谁担任]}
 disclosure:
   category: supervision
   question: 看到不对的地方，身边找谁说？

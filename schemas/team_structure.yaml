@@ -16,6 +16,7 @@ fields:
   - {name: 连任, type: integer, unit: 人, example: "2", constraints: {minimum: "0"}}
   - {name: 新任, type: integer, unit: 人, example: "2", constraints: {minimum: "0"}}
 primaryKey: [组织, 届次]
+row: {title: 组织, amount: 人数, notes: [届次], facts: [女, 三十五岁及以下]}
 disclosure:
   category: election
   question: 新班子几个人，女的几个，年轻的几个？

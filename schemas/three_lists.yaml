@@ -15,6 +15,7 @@ parts:
       - {name: 事项, type: string, example: 制定村规民约, role: lead, constraints: {required: true, maxLength: 60}}
       - {name: 依据, type: string, example: 村民委员会组织法, constraints: {required: true, maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, notes: [依据]}
   协助:
     title: 协助政府
     fields:
@@ -23,6 +24,7 @@ parts:
       - {name: 委托部门, type: string, example: 镇社会事务办公室, constraints: {required: true, maxLength: 40}}
       - {name: 经费, type: number, unit: 元, step: "0.01", example: "3200.00", constraints: {required: true, minimum: "0"}}
     primaryKey: [事项]
+    row: {title: 事项, amount: 经费, notes: [委托部门]}
   负面:
     title: 不由村里办
     fields:
@@ -30,6 +32,7 @@ parts:
       - {name: 该找谁, type: string, example: 有权核实的部门, constraints: {required: true, maxLength: 200}}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, outcome: 说明, facts: [该找谁]}
 disclosure:
   category: affairs
   question: 哪些事村里该办，哪些是帮政府办，哪些不该村里办？

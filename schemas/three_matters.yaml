@@ -17,6 +17,7 @@ parts:
       - {name: 进度, type: string, example: 办理中, constraints: {required: true, enum: [未开始, 办理中, 已办结, 长期办理]}}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, outcome: 说明, notes: [具体承办], state: 进度, unfinished: [未开始, 办理中], done: [已办结]}
   小事:
     title: 小事：村（社区）牵头办
     fields:
@@ -26,6 +27,7 @@ parts:
       - {name: 进度, type: string, example: 办理中, constraints: {required: true, enum: [未开始, 办理中, 已办结, 长期办理]}}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, outcome: 说明, notes: [具体承办], state: 进度, unfinished: [未开始, 办理中], done: [已办结]}
   私事:
     title: 私事：自己办
     fields:
@@ -35,6 +37,7 @@ parts:
       - {name: 进度, type: string, example: 办理中, constraints: {required: true, enum: [未开始, 办理中, 已办结, 长期办理]}}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [事项]
+    row: {title: 事项, outcome: 说明, notes: [具体承办], state: 进度, unfinished: [未开始, 办理中], done: [已办结]}
 disclosure:
   category: community
   question: 我的事该找政府、找村里，还是自己办？

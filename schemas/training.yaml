@@ -12,6 +12,7 @@ fields:
   - {name: 合格, type: integer, unit: 人, example: "27", constraints: {minimum: "0"}}
   - {name: 讲课, type: string, example: 镇民政办, constraints: {maxLength: 40}}
 primaryKey: [日期, 课程]
+row: {title: 课程, notes: [日期], facts: [实到, 合格]}
 disclosure:
   category: election
   question: 干部学了什么，多少人去学，多少人考过了？

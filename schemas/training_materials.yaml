@@ -12,6 +12,7 @@ fields:
   - {name: 发到哪里, type: string, example: 每村每组一份, constraints: {required: true, maxLength: 200}}
   - {name: 说的是什么, type: string, role: text, constraints: {maxLength: 200}}
 primaryKey: [资料]
+row: {title: 资料, outcome: 说的是什么, facts: [发到哪里]}
 disclosure:
   category: election
   question: 选举怎么选，哪里有说明书可以看？

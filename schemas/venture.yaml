@@ -23,6 +23,7 @@ parts:
       - {name: 受益人数, type: integer, unit: 人, example: "60", constraints: {minimum: "0"}}
       - {name: 进度, type: string, example: 实施中, constraints: {required: true, enum: [未入选, 未开始, 实施中, 已结项, 已终止]}}
     primaryKey: [项目]
+    row: {title: 项目, outcome: 申报单位, amount: 资助, facts: [名次, 得分], state: 进度, unfinished: [未开始, 实施中], done: [已结项]}
 disclosure:
   category: projects
   question: 公益创投的钱给了谁，为什么给它，办成了没有？

@@ -21,6 +21,7 @@ parts:
       - {name: 状态, type: string, example: 正在做, role: category, constraints: {required: true, enum: [未开始, 正在做, 已完成, 已调整]}}
       - {name: 说明, type: string, constraints: {maxLength: 200}}
     primaryKey: [任务]
+    row: {title: 任务, outcome: 说明, facts: [完成时限, 进度], state: 状态, unfinished: [未开始, 正在做], done: [已完成]}
   表决:
     title: 表决
     fields:
@@ -32,6 +33,7 @@ parts:
       - {name: 反对, type: integer, unit: 人, example: "2", role: "no", constraints: {required: true, minimum: "0"}}
       - {name: 弃权, type: integer, unit: 人, example: "1", role: abstained, constraints: {required: true, minimum: "0"}}
     primaryKey: [会议, 日期]
+    row: {title: 会议, notes: [日期], facts: [应到, 实到, 同意, 反对, 弃权]}
 disclosure:
   category: projects
   question: 村里这几年打算做什么，做到哪一步了？

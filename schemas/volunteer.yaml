@@ -12,6 +12,7 @@ fields:
   - {name: 总时长, type: number, unit: 小时, step: "0.5", example: "36.0", role: amount, constraints: {required: true, minimum: "0"}}
   - {name: 受益, type: integer, unit: 人次, example: "85", constraints: {minimum: "0"}}
 primaryKey: [编号]
+row: {title: 活动, amount: 总时长, notes: [日期, 人数]}
 disclosure:
   category: community
   question: 志愿者做了哪些事，去了多少人，一共多少小时？

@@ -13,6 +13,7 @@ fields:
   - {name: 核实, type: string, example: 网格员}
   - {name: 复核, type: string, example: 社工}
 primaryKey: [编号]
+row: {title: 志愿者, outcome: 摘要, amount: [存入, 支取], notes: [日期], facts: [结余]}
 disclosure:
   category: community
   question: 谁存了多少小时的好事，用了多少，还剩多少？

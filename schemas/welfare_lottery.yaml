@@ -14,6 +14,7 @@ fields:
   - {name: 用途, type: string, example: 无障碍卫生间和 8 张床位, constraints: {required: true, maxLength: 60}}
   - {name: 福彩标识, type: string, example: 已设置, constraints: {required: true, enum: [已设置, 未设置, 不适用]}}
 primaryKey: [编号]
+row: {title: 项目, outcome: 用途, amount: 已使用, facts: [资助金额]}
 disclosure:
   category: projects
   question: 福彩公益金用在哪里，用了多少？

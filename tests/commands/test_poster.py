@@ -59,7 +59,7 @@ def test_a_ledger_on_paper_has_every_figure_of_the_record(addressed: Path, ledge
     committed = (addressed / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes()
     rows = list(csv.DictReader(committed.decode("utf-8").splitlines()))
 
-    assert f"共 {len(rows)} 条，全部列出" in text
+    assert f"共{len(rows)}条" in text
     for row in rows:
         figures = [f"{Decimal(row[name]):,.2f}" for name in ("收入", "支出", "结余") if row[name]]
         assert f"{row['序号']} 2026年9月{int(row['日期'][-2:])}日" in text

@@ -96,7 +96,7 @@ def test_contracts_on_a_desk_are_a_table_that_says_who_and_how_much(page: Page, 
     page.set_viewport_size(DESK)
     page.goto(address + CONTRACTS)
     row = page.locator("table.rows tbody tr").first
-    cells = [row.locator(f'[data-label^="{name}"]').first for name in ("承包方", "关系", "年租金（", "欠收")]
+    cells = [row.locator(f'[data-label^="{name}"]').first for name in ("承包方", "关系", "年租金", "欠收")]
 
     assert {top_of(cell) for cell in cells} == {top_of(row.locator(".lead"))}
     assert all(cell.evaluate("cell => cell.offsetWidth") > 60 for cell in cells)

@@ -165,7 +165,7 @@ def test_rare_characters_are_searched_for(phone: Page, address: str):
 
 def test_one_record_none_and_a_heading_alone_each_say_what_they_are(phone: Page, address: str):
     phone.goto(address + "odd/contracts/2026/")
-    assert phone.locator("caption").inner_text() == "共 1 条，全部列出"
+    assert phone.locator("caption").inner_text() == "共1条"
 
     phone.goto(address + "odd/debts/")
     assert "本期无公开事项" in phone.locator("article").inner_text()

@@ -183,7 +183,8 @@ def test_every_property_of_a_schema_is_documented(root: Path):
         for name in ("everything", "persons"):
             load_item(root / f"schemas/{name}.yaml", root, {"finance": "财务"})
     item, part, column, bounds, disclosure = set(), set(), set(), set(), set()
-    for key in asked:
+    row = {key.removeprefix("row.") for key in asked if key.startswith("row.")}
+    for key in {re.sub(r"\brow\..*", "row", key) for key in asked}:
         if key.startswith("parts.*.fields."):
             part.add("fields")
         elif key.startswith("parts."):
@@ -199,6 +200,7 @@ def test_every_property_of_a_schema_is_documented(root: Path):
 
     assert sorted(told("schemas", "项目")) == sorted(item | {"fields", "parts", "disclosure"})
     assert sorted(told("schemas", "文书里的清单")) == sorted(part)
+    assert sorted(told("schemas", "一行说什么")) == sorted(row)
     assert sorted(told("schemas", "列")) == sorted(column | {"constraints"})
     assert sorted(told("schemas", "约束")) == sorted(bounds)
     assert sorted(told("schemas", "公开")) == sorted(disclosure)

@@ -45,9 +45,7 @@ def test_without_a_naming_column_the_first_one_leads():
     assert [field.name for field in TableLayout.of(schema).fields] == ["甲", "乙"]
 
 
-@pytest.mark.parametrize(
-    ("rows", "caption"), [(0, "共 0 条，全部列出"), (1, "共 1 条，全部列出"), (120, "共 120 条，全部列出")]
-)
+@pytest.mark.parametrize(("rows", "caption"), [(0, "共0条"), (1, "共1条"), (120, "共120条")])
 def test_every_row_is_listed_and_counted(rows, caption):
     found = Parsed(
         rows_html(table(*[(f"{n:03}", None, "事", None, None) for n in range(rows)]), TableLayout.of(SCHEMA))

@@ -9,7 +9,7 @@ from itertools import pairwise
 import pytest
 
 from generator._internal.git.queries import LastCommit, LastCommits
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.number_text import day, month_day
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -76,10 +76,11 @@ def test_every_row_is_on_the_page(books, sites):
                 continue
             found = page(sites, name, f"{resource.item.name}/{resource.stem}/")
             first = resource.item.schema.fields[0].name
-            assert f"共 {len(resource.table)} 条，全部列出" in found.texts("caption")
+            assert f"共{len(resource.table)}条" in found.texts("caption")
             shown = [cell for row in found.rows() for cell in row]
             cells = zip(resource.table.column(first), resource.table.texts[first], strict=True)
-            assert {day(cell) if isinstance(cell, date) else text for cell, text in cells} <= set(shown)
+            for cell, text in cells:
+                assert ({day(cell), month_day(cell)} if isinstance(cell, date) else {text}) & set(shown)
 
 
 def test_a_correction_stands_in_the_open_with_its_reason(sites):

@@ -111,6 +111,21 @@ class RowRules(NamedTuple):
     statement: tuple[str, ...] = ()
 
 
+class RowSummary(NamedTuple):
+    """What a schema states under ``row``.
+
+    ``parts`` maps a column to its part in a folded row, such as "outcome". The others are words of its state.
+    """
+
+    parts: Mapping[str, str]
+    unfinished: tuple[str, ...] = ()
+    done: tuple[str, ...] = ()
+
+    def named(self, part: str) -> list[str]:
+        """Return the columns that have ``part``."""
+        return [name for name, own in self.parts.items() if own == part]
+
+
 @frozen
 class ShortForm:
     """What a schema states under ``short``, for a document's head or for one of its lists."""
@@ -150,6 +165,7 @@ class TableSchema:
     unshown: tuple[str, ...] = ()
     # English phrases, each with the Chinese word that the reader of tables takes it for.
     glossary: tuple[tuple[str, str], ...] = ()
+    row: RowSummary | None = field(default=None, repr=False, compare=False)
     open_fields: Mapping[str, Field] = field(init=False, repr=False, compare=False)
     _by_role: Mapping[str, str] = field(init=False, repr=False, compare=False)
 
@@ -158,6 +174,11 @@ class TableSchema:
         by_role = {field.role: field.name for field in reversed(self.fields)}
         object.__setattr__(self, "_by_role", by_role)
         object.__setattr__(self, "open_fields", {field.name: field for field in self.fields if field.words})
+
+    @property
+    def is_steps(self) -> bool:
+        """Return whether a document shows this list as steps, and not as rows."""
+        return self.row is None and "stage" in self._by_role
 
     @property
     def unnamed_book(self) -> tuple[str, ...]:

@@ -22,6 +22,7 @@ from generator._internal.config.catalogue.guides import load_guides
 from generator._internal.config.catalogue.regex_safety import pattern_problem
 from generator._internal.config.catalogue.reminders import load_reminders
 from generator._internal.config.catalogue.row_rules import as_register, with_row_rules
+from generator._internal.config.catalogue.row_summaries import load_row_summary
 from generator._internal.config.catalogue.short_forms import (
     load_short_form,
     require_short_names,
@@ -316,11 +317,19 @@ def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -
     words = None if title else section.section("glossary")
     glossary = _spellings(words, words.names()) if words else ()
     is_optional = bool(title) and section.flag("optional")
+    row = load_row_summary(section.section("row"), fields)
     if title:
         title = section.text("title", title)
         section.close()
     return TableSchema(
-        fields, primary_key, title, short, is_optional=is_optional, unshown=unshown, glossary=glossary
+        fields,
+        primary_key,
+        title,
+        short,
+        is_optional=is_optional,
+        unshown=unshown,
+        glossary=glossary,
+        row=row,
     )
 
 

@@ -63,6 +63,8 @@ class Answer(NamedTuple):
     note: str = ""
     long_note: str = ""
     aside: str = ""
+    # The page's rows say what its lines do, so these are only shared and spoken.
+    is_listed: bool = False
 
     def noting(self, remarks: Iterable[str]) -> Answer:
         """Return the answer with the first of ``remarks`` as its note, unless it has one."""

@@ -1,16 +1,17 @@
 """Renders rows as HTML that shows as cards on a phone and as a table on a wide screen.
 
 A "folded" row is collapsed to one line on a phone until it is tapped. The "lead" column names a row.
+The schema's ``row`` says which columns stand in that line; without it they are guessed from their roles.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cache, lru_cache
-from itertools import repeat
+from itertools import chain, repeat
 from operator import is_
 from typing import Any
 
@@ -24,6 +25,7 @@ from generator._internal.model.table import Table
 from generator._internal.site.parts.number_text import day
 from generator._internal.site.templating.escaping import escape_html, needs_escaping
 
+_PART_CLASSES = {"outcome": "says", "amount": "much", "notes": "by", "facts": "fact", "state": "state"}
 # The columns that a folded row shows beside its name: the date, and an amount or a status.
 _SUMMARY_CLASSES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
 _AMOUNT_ROLES = ("amount", "closing", "votes", "count")
@@ -41,11 +43,13 @@ class TableLayout:
     """The order of one schema's columns, and the HTML around their cells.
 
     ``head`` is the HTML of the header cells. ``opens`` has, for each column, the HTML that precedes its cell.
+    ``told`` are the columns in the line of a row, if the schema names them; figures then carry their units.
     """
 
     fields: tuple[Field, ...]
     head: str
     opens: tuple[str, ...]
+    told: tuple[str, ...] = ()
 
     @property
     def is_folded(self) -> bool:
@@ -59,27 +63,39 @@ class TableLayout:
         Where rows are ``folded`` and have enough columns, a phone shows a line of each: name, day and sum.
         """
         visible = [field for field in schema.fields if field.name not in hidden]
-        name_field = next((f for role in _LEADING_ROLES for f in visible if f.role == role), visible[0])
+        parts = schema.row.parts if schema.row and folded else {}
+        named = (field for field in visible if parts.get(field.name) == "title")
+        guessed = (field for role in _LEADING_ROLES for field in visible if field.role == role)
+        name_field = next(chain(named, guessed, visible))
         fields = (name_field, *(field for field in visible if field is not name_field))
-        summary = _summary_columns(fields[1:]) if folded else {}
-        # A short ledger reads like a full one.
-        is_short = any(field.default and field.name in hidden for field in schema.fields)
-        if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS and not is_short:
-            summary = {}
-        minor = _minor_columns(fields, summary) if summary else {}
+        if parts:
+            summary = _named_columns(fields[1:], parts)
+            folds = len(fields) > 1 + len(summary)
+        else:
+            summary = _summary_columns(fields[1:]) if folded else {}
+            # A short ledger reads like a full one.
+            is_short = any(field.default and field.name in hidden for field in schema.fields)
+            if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS and not is_short:
+                summary = {}
+            folds = bool(summary)
+        minor = _minor_columns(fields, summary) if folds else {}
+        titles = {
+            f.name: escape(translate_term(f.name) if parts and f.is_numeric else heading(f)) for f in fields
+        }
         head = "".join(
-            f'<th scope="col"{_classes(field, minor.get(field.name, ""))}>{escape(heading(field))}</th>'
+            f'<th scope="col"{_classes(field, minor.get(field.name, ""))}>{titles[field.name]}</th>'
             for field in fields
         )
         classes = summary | minor
         labels = [
-            f'</td><td{_classes(field, classes.get(field.name, ""))} data-label="{escape(heading(field))}">'
+            f'</td><td{_classes(field, classes.get(field.name, ""))} data-label="{titles[field.name]}">'
             for field in fields[1:]
         ]
-        if not summary:
-            return cls(fields, head, ('<td class="lead">', *labels))
+        told = (name_field.name, *summary) if parts else ()
+        if not folds:
+            return cls(fields, head, ('<td class="lead">', *labels), told)
         labels[0] = f"</summary></details>{labels[0]}"
-        return cls(fields, head, ('<td class="lead"><details><summary>', *labels))
+        return cls(fields, head, ('<td class="lead"><details><summary>', *labels), told)
 
     @classmethod
     def of_filled(cls, table: Table) -> TableLayout:
@@ -102,6 +118,14 @@ def heading(field: Field) -> str:
     if field.unit:
         return _("{name}（{unit}）").format(name=translate_term(field.name), unit=translate_term(field.unit))
     return translate_term(field.name)
+
+
+def _named_columns(fields: Sequence[Field], parts: Mapping[str, str]) -> dict[str, str]:
+    """Return the columns that a schema puts in the line of a row, each with its further classes."""
+    shown = {field.name: parts[field.name] for field in fields if parts.get(field.name) in _PART_CLASSES}
+    # An amount stands beside the outcome, or else beside the title.
+    classes = _PART_CLASSES if "outcome" in shown.values() else _PART_CLASSES | {"amount": "much top"}
+    return {name: f"line {classes[part]}" for name, part in shown.items()}
 
 
 def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
@@ -171,13 +195,15 @@ def rows_html(
     drawn: Mapping[str, Sequence[str]] | None = None,
     keys: Sequence[str] = (),
     icons: Sequence[str] = (),
+    first: Collection[int] = (),
 ) -> Markup:
     """Return the whole table as HTML, laid out by ``form``; an empty table says so.
 
     ``total`` is the column and the word that mark a total row. ``drawn`` maps column names to cells that are
-    already HTML. ``keys`` give the rows their anchors, and ``icons`` name an icon for each.
+    already HTML. ``keys`` give the rows their anchors, and ``icons`` name an icon for each. The rows
+    ``first`` are moved to the top.
     """
-    caption = caption or ngettext("共 {count} 条，全部列出", len(table)).format(count=len(table))
+    caption = caption or ngettext("共{count}条", len(table)).format(count=len(table))
     drawn = drawn or {}
     columns = [
         drawn[field.name]
@@ -189,13 +215,24 @@ def rows_html(
     for opening, column in zip(form.opens, columns, strict=True):
         fragments += (opening, column)
     rows = _interleave((*fragments, "</td></tr>\n"), len(table))
+    if first:
+        rows = list(_reordered(rows, len(table), first))
     if not len(table):
         nothing = escape(_("没有记录"))
         rows = [f'<tr><td class="lead" colspan="{len(form.fields)}">{nothing}</td></tr>\n']
     head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
     look = "rows broad" if len(form.fields) > _DESK_COLUMNS else "rows"
+    look += " told" if form.told else ""
     html = "".join((f'<table class="{look}">{head}<tbody>\n', *rows, "</tbody></table>"))
     return Markup(html)  # noqa: S704 (every cell is escaped when its column is formatted)
+
+
+def _reordered(fragments: Sequence[str], count: int, first: Collection[int]) -> Iterator[str]:
+    """Yield the rows, ``first`` at the top; one that moved keeps its number, by which search finds it."""
+    width = len(fragments) // count
+    for position, row in enumerate(sorted(range(count), key=lambda row: row not in first)):
+        html = "".join(fragments[row * width : (row + 1) * width])
+        yield html if row == position else html.replace(">", f' data-r="{row + 1}">', 1)
 
 
 def _row_start_tags(

@@ -36,6 +36,19 @@ def in_unit(figure: str, unit: str) -> str:
     return _("{figure} {unit}").format(figure=figure, unit=translate_term(unit))
 
 
+def close_to_unit(figure: str, unit: str) -> str:
+    """Return a figure with its unit as a cell has it, in Chinese without a space: 3个月."""
+    if unit == YUAN:
+        return _("{figure}元").format(figure=figure)
+    word = _("个月") if unit == "月" else translate_term(unit)
+    return _("{figure}{unit}").format(figure=figure, unit=word).strip()
+
+
+def ledger_figure(value: Decimal, unit: str) -> str:
+    """Return a sum of a ledger: money as 130.00, anything else as 130分."""
+    return amount(value) if money_factor(unit) else close_to_unit(f"{value.normalize():,f}", unit)
+
+
 def join_sentences(first: str, second: str) -> str:
     """Return two sentences, one after the other: Chinese leaves nothing between them, other languages do."""
     return _("{first}{second}").format(first=first, second=second)

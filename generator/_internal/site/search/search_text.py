@@ -70,7 +70,7 @@ def document_texts(resource: Resource) -> Iterator[Group]:
         if is_rule_book(table):
             yield ARTICLE, articles, list(_article_lines(table))
             articles += len(table)
-        elif _is_steps(table.schema):
+        elif table.schema.is_steps:
             yield STEP, steps, list(_step_lines(table))
             steps += len(table)
 
@@ -86,7 +86,7 @@ def published_rows(resource: Resource, table: Table) -> Iterator[Group]:
         return
     first = 0
     for part_table in resource.parts.values():
-        if len(part_table) and not is_rule_book(part_table) and not _is_steps(part_table.schema):
+        if len(part_table) and not is_rule_book(part_table) and not part_table.schema.is_steps:
             yield ROW, first, searchable_rows(part_table)
             first += len(part_table)
 
@@ -183,10 +183,6 @@ def _needs_heading(field: Field) -> bool:
 def _labelled(field: Field, text: str) -> str:
     """Return a cell with its heading if it says nothing without it."""
     return f"{field.name} {text}" if text and _needs_heading(field) else text
-
-
-def _is_steps(schema: TableSchema) -> bool:
-    return schema.name_of("stage") is not None
 
 
 def _article_lines(table: Table) -> Iterator[str]:

@@ -27,7 +27,7 @@ from generator._internal.site.guides.guide_views import GuideView, item_guides
 from generator._internal.site.ledger_summary import LedgerSummary, by_period
 from generator._internal.site.parts.charts import BarChart, bar_chart, bar_percent
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import amount
+from generator._internal.site.parts.number_text import ledger_figure
 from generator._internal.site.public_table import totals_of_closed
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.rules.editions import RULES
@@ -305,10 +305,10 @@ def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int)
     unit, income, expense = (
         escape_html(translate_term(term)) for term in (newest.unit, newest.income, newest.expense)
     )
-    rows = "".join(_row(period.title, pair, longest) for period, pair in reversed(recent))
+    rows = "".join(_row(period.title, pair, longest, newest.unit) for period, pair in reversed(recent))
     years = list(_year_totals(amounts))
     most_of_years = max((abs(value) for _title, pair in years for value in pair), default=ZERO) or longest
-    sums = "".join(_row(title, pair, most_of_years) for title, pair in years)
+    sums = "".join(_row(title, pair, most_of_years, newest.unit) for title, pair in years)
     return Markup(  # noqa: S704 (headings and titles are escaped, the rest is numbers)
         f'<table class="sheet over"><thead><tr><th scope="col">{unit}</th>'
         f'<th scope="col" class="num">{income}</th><th scope="col" class="num">{expense}</th></tr></thead>'
@@ -333,13 +333,13 @@ def _year_totals(amounts: dict[Period, _IncomeExpense]) -> Iterator[tuple[str, _
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 
-def _row(title: str, pair: _IncomeExpense, longest: Decimal) -> str:
+def _row(title: str, pair: _IncomeExpense, longest: Decimal, unit: str) -> str:
     income, expense = pair
-    cells = _cell("in", income, longest) + _cell("out", expense, longest)
+    cells = _cell("in", income, longest, unit) + _cell("out", expense, longest, unit)
     return f'<tr><th scope="row">{escape_html(title)}</th>{cells}</tr>'
 
 
-def _cell(tone: str, value: Decimal, longest: Decimal) -> str:
+def _cell(tone: str, value: Decimal, longest: Decimal, unit: str) -> str:
     width = bar_percent(value, longest)
     bar = f'<svg class="bar" aria-hidden="true"><rect width="{width}%" height="100%"/></svg>'
-    return f'<td class="num {tone}">{amount(value)}{bar}</td>'
+    return f'<td class="num {tone}">{escape_html(ledger_figure(value, unit))}{bar}</td>'

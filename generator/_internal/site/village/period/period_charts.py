@@ -69,7 +69,8 @@ def _entity_charts(summary: LedgerSummary, entity_totals: EntityTotals) -> Itera
     )
     for title, entries, tone in sides:
         named = [(translate_term(label), value) for label, value in entries if label]
-        chart = bar_chart(title, named, tone=tone)
+        is_whole = summary.unit != "元" and not any(value % 1 for _label, value in named)
+        chart = bar_chart(title, named, tone=tone, decimals=0 if is_whole else 2)
         if chart is not None:
             yield chart
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from markupsafe import Markup
 
 from generator._internal.checks.calendar.obligations import legal_basis_of
-from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
@@ -42,11 +42,15 @@ from generator._internal.site.parts.html_tables import (
     format_cell,
     heading,
     paragraphs,
-    rows_html,
-    unfilled_columns,
 )
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import amount, day, day_beside, month_day, month_of
+from generator._internal.site.parts.number_text import (
+    day,
+    day_beside,
+    ledger_figure,
+    month_day,
+    month_of,
+)
 from generator._internal.site.parts.status_badges import Badge, badge_of
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.rules.statute_view import StatuteView, statute_view
@@ -60,11 +64,9 @@ from generator._internal.site.village.period.expired_list import closed_sentence
 from generator._internal.site.village.period.group_filter import GroupsView, list_groups
 from generator._internal.site.village.period.period_charts import period_charts
 from generator._internal.site.village.period.period_tables import (
-    MAX_UNFOLDED,
-    layout_of,
+    part_html,
     statement_html,
     table_html,
-    with_folds,
 )
 from generator._internal.site.village.period.question_panel import AskingView, period_asking
 from generator._internal.site.village.period.receipt_list import (
@@ -75,7 +77,7 @@ from generator._internal.site.village.period.record_notices import (
     followed_link,
     held_back_notice,
 )
-from generator._internal.site.village.period.row_folds import row_folds
+from generator._internal.site.village.period.row_summaries import repeats_rows
 from generator._internal.site.village.period.sign_off_lines import (
     sign_off_lines,
 )
@@ -347,6 +349,8 @@ def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
 def _lead(village_data: VillageData, resource: Resource) -> Answer | None:
     """Return the opening answer."""
     answer = page_lead(village_data, resource)
+    if answer is not None and answer.lines and repeats_rows(resource, answer):
+        answer = answer._replace(is_listed=True)
     if answer is not None and _remark(village_data, resource):
         # The item's question asks what holds now.
         return answer._replace(asked=(_("以前的版本"),))
@@ -409,26 +413,26 @@ def _equations(
 ) -> Iterator[Equation]:
     if summary is None:
         return
-    last = village_data.covered_until(resource)
+    last, figure = village_data.covered_until(resource), partial(ledger_figure, unit=summary.unit)
     before = day_beside(resource.period.start - timedelta(days=1), resource.period.end.year)
     closing = _("＝ 本期结余（{day}）").format(day=month_day(last)) if last else _("＝ 本期结余")
     for entity_totals in summary.accounts:
         ends = entity_totals.opening, entity_totals.closing
         if ends == (None, None) and resource.item.schema.rows.statement:
             continue
-        opened, left = (_("算不出") if end is None else amount(end) for end in ends)
+        opened, left = (_("算不出") if end is None else figure(end) for end in ends)
         rows = [
             (_("上期结余（{day}）").format(day=before), opened),
-            (_("＋ 本期{side}").format(side=translate_term(summary.income)), amount(entity_totals.income)),
-            (_("－ 本期{side}").format(side=translate_term(summary.expense)), amount(entity_totals.expense)),
+            (_("＋ 本期{side}").format(side=translate_term(summary.income)), figure(entity_totals.income)),
+            (_("－ 本期{side}").format(side=translate_term(summary.expense)), figure(entity_totals.expense)),
         ]
         lines, factor = (
             passing_lines(passing_sums([summary], entity_totals.entity)),
             money_factor(summary.unit),
         )
-        rows += ((label, amount(value / (factor or 1))) for label, value in lines)
+        rows += ((label, figure(value / (factor or 1))) for label, value in lines)
         if entity_totals.moved:
-            rows.append((_("＋ 内部转账净额"), amount(entity_totals.moved)))
+            rows.append((_("＋ 内部转账净额"), figure(entity_totals.moved)))
         yield Equation(translate_term(entity_totals.entity), tuple(rows), (closing, left))
 
 
@@ -458,16 +462,10 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         if is_rule_book(table):
             articles = articles_of(table)
             yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles))
-        elif table.schema.name_of("stage") is not None:
+        elif table.schema.is_steps:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))
         else:
-            is_sparse = (
-                table.schema.is_optional or resource.item.has_check(Ballots) or unchecked_counts(resource)
-            )
-            hidden = unfilled_columns(table) if is_sparse else ()
-            layout = layout_of(table.schema, hidden, folded=len(table) > MAX_UNFOLDED)
-            drawn = with_folds(row_folds(village_data, resource, table, name), table, layout, {})
-            yield DocumentBlock(title, rows_html(table, layout, drawn=drawn))
+            yield DocumentBlock(title, part_html(village_data, resource, name))
 
 
 def _stages(table: Table) -> Iterator[tuple[str, str, str]]:

@@ -8,17 +8,20 @@ from decimal import Decimal
 from markupsafe import Markup, escape
 
 from generator._internal.checks.arithmetic.totals import total_row
+from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import current_language
 from generator._internal.model.item import TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import counted_keys
 from generator._internal.model.table import Table
 from generator._internal.site.answers.documents import meeting_title, meetings_named
 from generator._internal.site.parts.html_tables import (
     TableLayout,
     format_column,
     rows_html,
+    unfilled_columns,
 )
 from generator._internal.site.parts.number_text import amount
 from generator._internal.site.renderer import relative_link_function
@@ -29,6 +32,8 @@ from generator._internal.site.village.period.receipt_list import (
     hidden_columns,
 )
 from generator._internal.site.village.period.row_folds import row_folds
+from generator._internal.site.village.period.row_summaries import MARK, figure_cells, summary_cells
+from generator._internal.site.village.period.unchecked_counts import unchecked_counts
 from generator._internal.site.village.thing_links import linked_cells
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.month_bill import row_icons
@@ -53,25 +58,67 @@ def layout_of(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool
 def table_html(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
     total = total_row(resource.item)
     hidden = (*hidden_columns(table), *table.silent_columns)
+    if table.schema.row is not None:
+        hidden += _empty_columns(table)
+    quantities, measure = _quantities(table)
     max_unfolded = (
         MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
     )
-    layout = layout_of(table.schema, hidden, folded=len(table) > max_unfolded)
-    linked = linked_cells(village_data, resource, table, folded=layout.is_folded)
+    layout = layout_of(
+        table.schema, hidden + measure, folded=bool(table.schema.row) or len(table) > max_unfolded
+    )
+    title = layout.fields[0]
+    linked = linked_cells(village_data, resource, table, folded=layout.is_folded and title.role == "lead")
     html_columns = {
+        **quantities,
         **names_with_working(table),
         **linked,
         **_meeting_links(village_data, resource, table),
         **drawn_receipts(village_data, resource, table),
     }
     drawn = {**html_columns, **named_openings(table, html_columns)}
+    drawn, unfinished = summary_cells(village_data, resource, table, title.name, drawn)
     # A cell without a role is read by no script.
     plain = [one for one in layout.fields[1:] if not one.role and one.type == "string"]
+    plain.sort(key=lambda one: one.name not in layout.told)
     if plain and resource.path in village_data.replies:
         cells = drawn.get(plain[-1].name) or format_column(plain[-1], table.written_words(plain[-1].name))
         drawn[plain[-1].name] = _with_replies(village_data, resource, cells, keys)
     drawn = with_folds(row_folds(village_data, resource, table), table, layout, drawn)
-    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=row_icons(resource, table))
+    # Rows keep their order where readers count them from the top, or where some add up others.
+    first = unfinished if unfinished and not total[0] and list(keys) != counted_keys(len(keys)) else ()
+    icons = () if layout.told else row_icons(resource, table)
+    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=icons, first=first)
+
+
+def part_html(village_data: VillageData, resource: Resource, name: str) -> Markup:
+    """Return the list ``name`` of a document as rows."""
+    table = resource.parts[name]
+    schema = table.schema
+    is_sparse = (
+        schema.row or schema.is_optional or resource.item.has_check(Ballots) or unchecked_counts(resource)
+    )
+    hidden = _empty_columns(table) if is_sparse else ()
+    layout = layout_of(schema, hidden, folded=bool(schema.row) or len(table) > MAX_UNFOLDED)
+    drawn, unfinished = summary_cells(village_data, resource, table, layout.fields[0].name, {})
+    drawn = with_folds(row_folds(village_data, resource, table, name), table, layout, drawn)
+    return rows_html(table, layout, drawn=drawn, first=unfinished)
+
+
+def _empty_columns(table: Table) -> tuple[str, ...]:
+    """Return the columns that no row fills, unless that leaves none."""
+    receipts = table.schema.name_of(ROLE)
+    return () if table.is_blank else tuple(name for name in unfilled_columns(table) if name != receipts)
+
+
+def _quantities(table: Table) -> tuple[dict[str, list[str]], tuple[str, ...]]:
+    """Return the quantities as HTML with their rows' units, and the column of units if it adds nothing."""
+    name, measure = (table.schema.name_of(role) or "" for role in ("quantity", "measure"))
+    field = table.schema.field_named(name) if name and measure else None
+    if field is None or field.unit or not field.is_numeric:
+        return {}, ()
+    cells = figure_cells(table, field)
+    return {name: cells}, (measure,) if all(cells) else ()
 
 
 def with_folds(
@@ -82,13 +129,12 @@ def with_folds(
 ) -> dict[str, Sequence[str]]:
     """Return the ``drawn`` columns with a mark beside each corrected row's name, and a fold at its end."""
     columns = dict(drawn)
-    last = next((one for one in reversed(layout.fields[1:]) if not one.role), layout.fields[-1])
-    # The mark is no text, so that it is neither shared nor read as part of the name.
-    mark = Markup('<span class="chip due" data-mark="{}"></span>')
+    others = [one for one in layout.fields[1:] if one.name not in layout.told] or layout.fields[-1:]
+    last = next((one for one in reversed(others) if not one.role), others[-1])
     for column in (layout.fields[0], last) if folds else ():
         cells = list(columns.get(column.name) or format_column(column, table.written_words(column.name)))
         for row, (text, fold) in folds.items():
-            cells[row] = f"{cells[row]}{fold if column is last else mark.format(text)}"
+            cells[row] = f"{cells[row]}{fold if column is last else MARK.format(escape(text))}"
         columns[column.name] = cells
     return columns
 

@@ -76,6 +76,7 @@
     var wanted = /^#([ras])(\d+)$/.exec(location.hash);
     var place = wanted && article.querySelectorAll(PLACES[wanted[1]])[wanted[2] - 1];
     if (!place) return;
+    place = place.parentNode.querySelector('[data-r="' + (place.sectionRowIndex + 1) + '"]') || place; // unfinished rows were moved up
     article.querySelectorAll(".found").forEach(function (former) { former.classList.remove("found"); });
     for (var around = place.closest("details"); around; around = around.parentNode.closest("details")) around.open = true;
     var table = place.closest("table"), more = table && table.nextElementSibling; // a long table is drawn in parts

@@ -1,0 +1,109 @@
+"""Draws the cells in which a row says what happened: figures with their units, days, and its state."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+
+from generator._internal.formats.cells.units import money_factor
+from generator._internal.messages import _, translate_term
+from generator._internal.model.item import Field
+from generator._internal.model.resource import Resource
+from generator._internal.model.table import Table
+from generator._internal.site.answers.answer import Answer
+from generator._internal.site.answers.remarks.in_force import standing_of
+from generator._internal.site.answers.running_figures import rule_named
+from generator._internal.site.parts.html_tables import format_column
+from generator._internal.site.parts.number_text import close_to_unit, month_day
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village_data import VillageData
+
+# A mark is no text, so that it is neither shared nor read as part of its cell.
+MARK = '<span class="chip due" data-mark="{}"></span>'
+
+
+def figure_cells(table: Table, field: Field) -> list[str]:
+    """Return a column of numbers as HTML, each with the column's unit or else its row's: 130分, 3个月."""
+    cells = format_column(field, table.column(field.name), table.texts.get(field.name, ()))
+    measures = table.texts.get(table.schema.name_of("measure") or "") or [""] * len(table)
+    is_entry = table.schema.rows.accounts is not None and field.role in ("income", "expense")
+    has_cents = any(cell.partition(".")[2].strip("0") for cell in set(cells))
+
+    @cache  # most rows of a long list share their quantity with others
+    def drawn(cell: str, measure: str) -> str:
+        unit = field.unit or (measure if field.type == "number" or field.role == "quantity" else "")
+        if "." in cell and not (has_cents and money_factor(unit)):
+            cell = cell.rstrip("0").rstrip(".")
+        sign = ""
+        if is_entry and cell.strip("-0."):
+            sign, cell = "+" if (field.role == "income") != cell.startswith("-") else "−", cell.lstrip("-")
+        per = f"/{translate_term(measure)}" if field.role == "standard" and field.unit and measure else ""
+        return cell and escape_html(f"{sign}{close_to_unit(cell, unit)}{per}")
+
+    return list(map(drawn, cells, measures))
+
+
+def summary_cells(
+    village_data: VillageData,
+    resource: Resource,
+    table: Table,
+    title: str,
+    drawn: Mapping[str, Sequence[str]],
+) -> tuple[dict[str, Sequence[str]], set[int]]:
+    """Return the ``drawn`` columns with those that the schema's ``row`` adds, and the unfinished rows."""
+    rule, columns = table.schema.row, dict(drawn)
+    if rule is None:
+        return columns, set()
+    for field in table.schema.fields:
+        values = table.written_words(field.name)
+        is_day = field.type == field.role == "date" and not field.privacy
+        if field.is_numeric:
+            columns.setdefault(field.name, figure_cells(table, field))
+        elif is_day and {value.year for value in values if value} == {resource.period.end.year}:
+            columns[field.name] = list(map(month_day, values))
+        elif field.name == title or field.name in rule.named("state"):
+            columns.setdefault(field.name, format_column(field, values))
+    columns[title] = [cell or escape_html(_("没有写")) for cell in columns[title]]
+    marked, unfinished = title, set()
+    for name in rule.named("state"):
+        states = table.column(name)
+        tones = dict.fromkeys(rule.done, " ok") | dict.fromkeys(rule.unfinished, " due")
+        marked = name if any(states) else title
+        unfinished = {row for row, state in enumerate(states) if state in rule.unfinished}
+        columns[name] = [
+            cell and f'<b class="chip{tones.get(state, "")}">{cell}</b>'
+            for cell, state in zip(columns[name], states, strict=True)
+        ]
+    cells = columns[marked] = list(columns[marked])
+    for name in rule.named("remaining"):
+        for row in (row for row, value in enumerate(table.amounts(name)) if value > 0):
+            cells[row] += MARK.format(f"{escape_html(translate_term(name))} {columns[name][row]}")
+            unfinished.add(row)
+    for row, words in _outdated(village_data, resource, table):
+        cells[row] += MARK.format(escape_html(words))
+    return columns, unfinished
+
+
+def repeats_rows(resource: Resource, answer: Answer) -> bool:
+    """Return whether the lines of ``answer`` are single rows, of a table whose rows say what happened."""
+    rule = rule_named(resource.item, answer.name)
+    if rule is None or rule.lines is None:
+        return False
+    table, by = resource.parts.get(rule.lines.rows.part, resource.table), rule.lines.by
+    if table.schema.row is None or by not in (
+        *table.schema.row.named("title"),
+        *table.schema.primary_key[:1],
+    ):
+        return False
+    return not rule.lines.figure or len(set(table.column(by))) == len(table)
+
+
+def _outdated(village_data: VillageData, resource: Resource, table: Table) -> Iterator[tuple[int, str]]:
+    """Yield the rows whose days say that they do not hold today, although their state does not."""
+    rule = resource.item.in_force
+    if rule is None or table is not resource.parts.get(rule.part, resource.table):
+        return
+    for row in range(len(table)):
+        standing = standing_of(village_data, rule, table, row)
+        if standing and (standing.begins or standing.has_run_out):
+            yield row, standing.words
