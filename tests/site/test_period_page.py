@@ -28,7 +28,7 @@ def test_each_entity_s_equation_stands_beneath_the_answer(sites):
     html = page_at(sites["qingshi"], "finance/2026-09/").content
 
     assert "村委会（元）期初44,242.78收入12,914.53支出12,879.10期末44,278.21" in Parsed(html).texts("table")
-    assert html.index("data-answer") < html.index("村委会（元）") < html.index('<table class="rows"')
+    assert html.index("data-answer") < html.index("村委会（元）") < html.index('<table class="rows')
 
 
 def test_an_opening_balance_names_its_account_where_there_are_several(county: SmallCounty):

@@ -223,6 +223,7 @@ def rows_html(
     head = f"<caption>{escape_html(caption)}</caption><thead><tr>{form.head}</tr></thead>"
     look = "rows broad" if len(form.fields) > _DESK_COLUMNS else "rows"
     look += " told" if form.told else ""
+    look += " folds" if form.is_folded and len(table) else ""
     html = "".join((f'<table class="{look}">{head}<tbody>\n', *rows, "</tbody></table>"))
     return Markup(html)  # noqa: S704 (every cell is escaped when its column is formatted)
 

@@ -108,6 +108,17 @@
     });
   });
 
+  // An open row has a class, since an old browser cannot style a row by what is in it. The address may name one.
+  document.addEventListener("toggle", function (event) {
+    if (event.target.matches(".folds .lead > details:first-of-type")) event.target.closest("tr").classList.toggle("open", event.target.open);
+  }, true);
+  function unfold() {
+    var row = document.getElementById(location.hash.slice(1));
+    if (row && row.matches(".folds tr")) (row.querySelector(".lead > details") || {}).open = true;
+  }
+  window.addEventListener("hashchange", unfold);
+  document.addEventListener("DOMContentLoaded", unfold);
+
   // A table of a thousand rows is on the page whole; a small phone draws it in parts.
   var PART = 100;
   function inParts(table) {
@@ -169,6 +180,8 @@
     });
     function stand(row) {
       if (!row) return;
+      each("tr.asked", function (other) { other.classList.remove("asked"); });
+      row.classList.add("asked");
       button.textContent = row.querySelector("td.in, td.out") ? _("问这一笔") : _("问这一条");
       (row.querySelector(".lead") || row.cells[0]).append(button);
     }

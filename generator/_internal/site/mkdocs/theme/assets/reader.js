@@ -78,7 +78,7 @@
     if (!place) return;
     place = place.parentNode.querySelector('[data-r="' + (place.sectionRowIndex + 1) + '"]') || place; // unfinished rows were moved up
     article.querySelectorAll(".found").forEach(function (former) { former.classList.remove("found"); });
-    for (var around = place.closest("details"); around; around = around.parentNode.closest("details")) around.open = true;
+    for (var around = (place.querySelector(".lead > details") || place).closest("details"); around; around = around.parentNode.closest("details")) around.open = true;
     var table = place.closest("table"), more = table && table.nextElementSibling; // a long table is drawn in parts
     while (place.hidden && more && more.matches("button.more") && !more.hidden) more.click();
     place.classList.add("found");
