@@ -42,6 +42,8 @@ SHARE_PICTURE = "assets/share.png"
 # The scripts that contain messages; the search script gets its messages from the search page.
 SPEAKING_SCRIPTS = (_FIRST_SCRIPT, "assets/reader.js", *TAP_SCRIPTS)
 _MESSAGE = re.compile(r'\b_\("((?:[^"\\]|\\.)*)"')
+# Matches margin-inline and its like, with the first value and the last, which may be the same one.
+_BOTH_SIDES = re.compile(rb"((?:margin|padding)-(?:inline|block)):(?=([^ ;}]+))(?:\2 )?([^ ;}!]+)(?=[;}])")
 _DIGEST = re.compile(r"\.[0-9a-f]{8}(?=\.\w+$)")
 
 
@@ -80,10 +82,12 @@ def content_of(theme: Theme, name: str) -> bytes:
 
 @lru_cache(maxsize=32)
 def compact(content: bytes, suffix: str) -> bytes:
-    """Return a style sheet or script of this package without its comments and indents, to save bytes."""
+    """Return a style sheet or script of this package without comments and indents, spelt for old phones."""
     if suffix == ".css":
         content = re.sub(rb"/\*.*?\*/", b"", content, flags=re.DOTALL)
         content = re.sub(rb'("[^"]*")|\s*([{};,>~!/])\s*|(:)\s+', rb"\1\2\3", content)
+        content = _BOTH_SIDES.sub(rb"\1-start:\2;\1-end:\3", content)
+        content = content.replace(b"position:sticky", b"position:-webkit-sticky;position:sticky")
         return content.replace(b";}", b"}").strip()
     if suffix == ".js":
         return re.sub(rb"^[ \t]*(//.*)?\n?", b"", content, flags=re.MULTILINE)

@@ -212,6 +212,7 @@
       var group = link.getAttribute("aria-current") ? "" : link.dataset.group;
       if (isRemembered) kept("cunwuGroup", group);
       each("[data-group]", function (other) { other.removeAttribute("aria-current"); });
+      nav.parentNode.classList.toggle("narrowed", Boolean(group));
       if (group) link.setAttribute("aria-current", "true");
       each("[data-subtotal]", function (line) { line.hidden = Boolean(group) && line.dataset.subtotal !== group; });
       each("table.rows tbody tr", function (row) {

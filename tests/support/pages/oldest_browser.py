@@ -1,0 +1,30 @@
+"""What iOS 12.2 or Chromium 70 lacks, as it would be spelt in a published style sheet or script."""
+
+from __future__ import annotations
+
+import re
+
+NEWER_STYLE = re.compile(
+    r":(?:has|is|where)\(|:not\((?=[^()]*[, >+~])|@(?:container|layer)|color-mix\(|subgrid|\d[dsl]vh"
+    r"|(?<=[{;])(?:inset[a-z-]*|aspect-ratio|translate|rotate|scale|(?:margin|padding|border)-(?:inline|block)):"
+    r"|justify-content:(?:start|end)"
+)
+# These may refine a plainer value; only a browser can tell whether that one is good enough.
+REFINEMENTS = re.compile(r"\b(?:min|max|clamp)\(|:anywhere|:clip\b|:balance|:focus-visible")
+NEWER_SCRIPT = re.compile(
+    r"\?\.[a-zA-Z(\[]|\s(?:\?\?=?|\|\|=|&&=)\s|\(\?<[=!]|:(?:has|is|where)\("
+    r"|(?<!clients)\.(?:at|allSettled|findLast|fromEntries|hasOwn|matchAll|replaceAll|replaceChildren|toSorted)\("
+    r"|\b(?:BigInt|globalThis|structuredClone|ResizeObserver|roundRect|requestSubmit)\b"
+)
+
+
+def without_supports(css: str) -> str:
+    """Return ``css`` without its @supports rules."""
+    return re.sub(r"@supports[^{]*\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}", "", css)
+
+
+def aged(css: str) -> str:
+    """Return ``css`` with all that is newer misspelt, so that a new browser drops what the oldest does."""
+    for newer in (NEWER_STYLE, REFINEMENTS):
+        css = newer.sub(lambda found: re.sub("[a-z]+", "unknown", found[0]), css)
+    return css
