@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 
 from generator._internal.formats.cells.date_parser import MONTH_NAME
 from generator._internal.formats.cells.normalise_label import folded
@@ -27,8 +27,11 @@ class Glossary:
     def __init__(self, pairs: Iterable[tuple[str, str]]) -> None:
         self._words = {folded(phrase): word for phrase, word in pairs}
 
-    def heading(self, text: str) -> str:
-        """Return a heading with its word and its unit in Chinese, where known: amount_yuan is 金额(元)."""
+    def heading(self, text: str, kept: Container[str] = ()) -> str:
+        """Return a heading with its word and its unit in Chinese, where known: amount_yuan is 金额(元).
+
+        A word among ``kept`` stays before its unit.
+        """
         if not self._may_know(text) or folded(text) in self._words:
             return self._word(text)
         parts = _LAST_WORD.fullmatch(text.strip())
@@ -36,7 +39,8 @@ class Glossary:
         if parts and unit in MEASURES and folded(parts[1]).endswith("per"):
             return text
         if parts and (unit in MEASURES or money_factor(unit.partition("/")[0])):
-            return f"{self._word(parts[1])}({unit})"
+            word = parts[1] if folded(parts[1]) in kept else self._word(parts[1])
+            return f"{word}({unit})"
         return text
 
     def label(self, text: str) -> str:

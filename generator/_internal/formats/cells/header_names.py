@@ -148,7 +148,7 @@ class Vocabulary:
         both = _BILINGUAL.fullmatch(heading)
         if both and (self.field_called(both[2]) or self.glossary.heading(both[2]) == both[1]):
             return both[1]
-        return self.glossary.heading(heading)
+        return self.glossary.heading(heading, self._names)
 
     @cached_property
     def _confirmed(self) -> dict[str, str]:
