@@ -46,7 +46,7 @@ def leave_one_village(county: Path) -> None:
     for folder in ("content", "content_private"):
         shutil.rmtree(county / folder / "baiyun")
         shutil.rmtree(county / folder / "qingxi/zhuyuan")
-    shutil.rmtree(county / "content/yunling")
+        shutil.rmtree(county / folder / "yunling")
     for other in (county / "content/qingxi/qingshi").iterdir():
         if other.is_dir() and other.name != "finance":
             shutil.rmtree(other)

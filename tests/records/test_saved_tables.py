@@ -19,10 +19,7 @@ from tests.support.counties import ROOT, sample_config, sample_packages
 from tests.support.readers.saving import WAYS, saved
 
 TABLE_ITEMS = [
-    name
-    for name, items in sample_config().catalogue.versions.items()
-    # The sample has the lists themselves, and no table of their totals.
-    if not items[-1].is_document and name != "subsidy_totals"
+    name for name, items in sample_config().catalogue.versions.items() if not items[-1].is_document
 ]
 VILLAGE = Village("liushu", "柳树村", "999901201000", "village", "he", "he/liushu", former_names=("杨柳村",))
 HEAD = "日期,摘要,收入,支出\n"
