@@ -33,6 +33,7 @@ from generator._internal.site.feeds import correction_feeds
 from generator._internal.site.households import household_comparison
 from generator._internal.site.households import households_page as households_page_module
 from generator._internal.site.parts import pagination
+from generator._internal.site.portal import front_page
 from generator._internal.site.portal import portal_site as portal_site_module
 from generator._internal.site.search import county_search, village_names
 from generator._internal.site.village_data import VillageData
@@ -221,8 +222,8 @@ villages_of = _adapted(pagination.villages_of, summaries=_summaries)
 portal_plan = _adapted(portal_site_module.portal_plan, summaries=_summaries)
 portal_plans = _adapted(portal_site_module.portal_plans, summaries=_summaries)
 portal_site = _adapted(portal_site_module.portal_site, summaries=_summaries)
-township_links = _adapted(portal_site_module.township_links, summaries=_summaries)
-village_lines = _adapted(portal_site_module.village_lines, summaries=_summaries)
+township_links = _adapted(front_page.township_links, summaries=_summaries)
+village_lines = _adapted(front_page.village_lines, summaries=_summaries)
 county_search_page = _adapted(county_search.county_search_page, summaries=_summaries)
 search_parts = _adapted(county_search.search_parts, summaries=_summaries)
 common_characters = _adapted(village_names.common_characters, summaries=_summaries)

@@ -136,7 +136,7 @@ def test_the_home_finds_townships_at_once_and_leads_on_to_villages(phone: Page, 
     assert phone.get_by_role("heading", level=1).inner_text().startswith("凤高村")
 
 
-@pytest.mark.parametrize("way", [["单家镇"], ["搜索 找村名", re.compile("^F ")]])
+@pytest.mark.parametrize("way", [["单家镇"], ["搜索", re.compile("^F ")]])
 def test_without_scripts_a_village_is_reached_tap_by_tap(
     browser: Browser, address: str, way: list[str | re.Pattern[str]]
 ):

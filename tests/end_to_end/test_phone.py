@@ -97,10 +97,10 @@ def phone(shared_phone: Watch) -> Iterator[Watch]:
 def test_a_villager_finds_the_village_by_typing_and_the_month_by_tapping(phone: Watch):
     page = phone.open("")
     page.get_by_label("找我的村").fill("青石")
-    assert page.locator("[data-filter-list] li:visible").all_inner_texts() == ["青石村"]
+    assert page.locator("[data-filter-list] li:visible b").all_inner_texts() == ["青石村"]
     assert page.get_by_role("heading", name="白云镇").is_visible() is False
 
-    phone.follow(page.get_by_role("link", name="青石村"), "qingshi/")
+    phone.follow(page.locator("[data-filter-list]").get_by_role("link", name="青石村"), "qingshi/")
     assert page.locator("h1").inner_text() == "青石村"
 
     phone.follow(page.locator(".doors").get_by_role("link", name="财务"), "qingshi/topics/finance/")
@@ -171,7 +171,7 @@ def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, vi
 def test_large_type_stays_on_from_page_to_page(phone: Watch):
     page = phone.open("")
     page.get_by_role("button", name="大字").click()
-    phone.follow(page.get_by_role("link", name="青石村"), "qingshi/")
+    phone.follow(page.get_by_role("link", name="从青石村看起"), "qingshi/")
 
     assert page.get_by_role("button", name="大字").get_attribute("aria-pressed") == "true"
     assert page.evaluate(TEXT_SIZE) == 24
@@ -202,7 +202,7 @@ def test_without_javascript_all_is_read_and_the_menu_opens(browser: Browser, add
         entry.wait_for(state="visible")
         entry.click()
         page.wait_for_url(address + ("qingshi/" if url else ""))
-        assert page.locator("h1").inner_text() in ("青石村", "示范县村（居）务公开")
+        assert page.locator("h1").inner_text() in ("青石村", "村里的事，一查就知道")
 
 
 def test_without_javascript_every_village_is_on_the_portal(browser: Browser, address: str):

@@ -5,11 +5,12 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.site.answers.village_answers import item_answers
-from generator._internal.site.portal.township_page import book_lines, newest_books
+from generator._internal.site.portal.township_page import newest_books, village_card
 from generator._internal.site.village.poster_page import poster_view
 from tests.support.pages.answers import answers, text_of
 from tests.support.pages.drawing import SmallCounty, open_village
 from tests.support.pages.stated import entries
+from tests.support.pages.summaries import packed
 
 ROWS = ("租金,租赁收入,3000,", "信用社,借入款,50000,", "医保,代收代付,,20000", "纸,办公费,,200")
 NOTE = "收入不含借入款 50,000 元；支出不含代收代付 20,000 元。"
@@ -52,7 +53,8 @@ def test_poster_and_township_page_set_it_apart_too(county: SmallCounty):
     (equation,) = poster_view(book, book.items["finance"][0]).page.equations
 
     assert " ".join(row[1] for row in equation.rows) == "100,000.00 3,000.00 200.00 50,000.00 20,000.00"
-    assert list(book_lines(newest_books(book)))[-2:] == ["2026年1月收入 3,000 元，支出 200 元", NOTE]
+    card = village_card(packed(books=[one._asdict() for one in newest_books(book)]))
+    assert card.lines[-3:] == ("2026年1月收入 3,000 元", "2026年1月支出 200 元", NOTE)
 
 
 def test_the_balance_names_what_is_invested(county: SmallCounty):

@@ -31,8 +31,7 @@ def test_villages_stand_below_their_townships_and_offices_do_not(portal):
     found = Parsed(page_at(portal, "").content)
 
     assert [text for text in found.texts("h2") if text.endswith("镇")] == ["白云镇", "清溪镇"]
-    assert found.texts("li") == ["河心社区", "青石村", "老街村已撤销"]
-    assert found.texts("p")[0] == "共 3 个村和社区"
+    assert found.texts("li") == ["河心社区", "青石村", "老街村已撤销", "县里公开的", "搜索", "数据字典"]
     assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/", "dictionary/"} <= set(
         found.values("href")
     )

@@ -10,10 +10,12 @@ from generator._internal.checks.calendar.obligations import Obligation, Obligati
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.model.site import TITLES, Site
 from generator._internal.reports.village_summaries import LateRecord, SummaryDetails, UnpublishedItem
+from generator._internal.site.entitlement.headline_rates import headline_rates
 from generator._internal.site.feeds.correction_feeds import correction_news
 from generator._internal.site.households.household_comparison import household_facts
+from generator._internal.site.portal.starting_points import starting_points
 from generator._internal.site.portal.township_page import newest_books
-from generator._internal.site.search.village_search import search_url
+from generator._internal.site.search.village_search import search_url, searchable
 from generator._internal.site.village.home_page import expected_items
 from generator._internal.site.village_data import VillageData
 
@@ -26,7 +28,22 @@ def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
         per_household=household_facts(village_data),
         books=newest_books(village_data),
         unpublished=_unpublished(village_data),
+        updated=_last_update(village_data),
+        year=village_data.now("year").start.year,
+        rates=headline_rates(village_data),
+        starts=starting_points(village_data) if village_data.config.settings.is_demo else {},
     )
+
+
+def _last_update(village_data: VillageData) -> str:
+    """Return the day of the last posting or correction. Only public files count, so anyone can rebuild it."""
+    public = {one.path: one for one in searchable(village_data) if not one.is_held_back}
+    days = (
+        *(line.posted_from for line in village_data.checked_village.package.publications),
+        *map(village_data.committed_on, public.values()),
+        *(one.since for one in village_data.corrections.entries if one.path in public),
+    )
+    return max((day.isoformat() for day in days if day and village_data.has_come(day)), default="")
 
 
 def _unpublished(village_data: VillageData) -> list[UnpublishedItem]:

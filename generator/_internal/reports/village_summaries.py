@@ -103,6 +103,19 @@ class NewestBooks(NamedTuple):
     passing: Sequence[Sequence[str]] = ()
 
 
+class HeadlineRate(NamedTuple):
+    """A scheme of the county: its ``lowest`` rate in ``unit`` for each ``per``, and when it is ``paid``."""
+
+    url: str
+    year: int
+    name: str
+    unit: str
+    per: str
+    lowest: str = ""
+    has_higher: bool = False
+    paid: str = ""
+
+
 class SummaryDetails(NamedTuple):
     """How a village met its obligations, and what it corrected and paid."""
 
@@ -124,6 +137,12 @@ class SummaryDetails(NamedTuple):
     # The number of records with a binding due date whose posting is not in the register.
     undated: int = 0
     unpublished: Sequence[UnpublishedItem] = ()
+    # The day of the last posting or correction, and the current year, which dates may leave out.
+    updated: str = ""
+    year: int = 0
+    rates: Sequence[HeadlineRate] = ()
+    # In a demonstration, the address of a page of each kind that is worth showing.
+    starts: Mapping[str, str] = MappingProxyType({})
 
 
 _LISTS = {
@@ -133,6 +152,7 @@ _LISTS = {
     "per_household": HouseholdFigure,
     "books": NewestBooks,
     "unpublished": UnpublishedItem,
+    "rates": HeadlineRate,
 }
 
 

@@ -25,6 +25,7 @@ from generator._internal.site.parts.number_text import (
     day,
     dialled_digits,
     exact_figure,
+    in_unit,
     month_of,
     rounded_amount,
 )
@@ -103,6 +104,7 @@ class Renderer:
         self._environment.tests["private"] = has_private_lines
         self._environment.filters["unit"] = small_unit
         self._environment.filters["rounded"] = rounded_amount
+        self._environment.filters["in_unit"] = in_unit
         self._environment.filters["exact"] = exact_figure
         self._environment.filters["percent_of"] = bar_percent
         self._theme = theme

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from heapq import nlargest
-from itertools import chain, groupby
+from itertools import chain
 from types import MappingProxyType
 from typing import Any
 
@@ -16,7 +15,6 @@ from generator._internal.config.settings import Settings
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.languages import SOURCE, Language
 from generator._internal.messages.translate import current_language
-from generator._internal.model.frozen import frozen
 from generator._internal.model.site import File, NavEntry, Page, Site
 from generator._internal.model.village import Township, Village
 from generator._internal.reports.village_summaries import VillageSummary
@@ -48,9 +46,8 @@ from generator._internal.site.localised_sites import (
     build_per_language,
     with_language_prefix,
 )
-from generator._internal.site.parts.links import ListLink, MenuEntry
-from generator._internal.site.parts.pagination import VILLAGE_KINDS, is_paged, township_titles, villages_of
-from generator._internal.site.parts.pinyin import letter_of, order_of, typed
+from generator._internal.site.parts.links import MenuEntry
+from generator._internal.site.parts.pagination import VILLAGE_KINDS, is_paged, villages_of
 from generator._internal.site.parts.qr_code import qr_svg
 from generator._internal.site.portal.desk_tutorial_page import how_page, how_pictures
 from generator._internal.site.portal.dictionary_pages import (
@@ -60,6 +57,7 @@ from generator._internal.site.portal.dictionary_pages import (
     dictionary_pages,
 )
 from generator._internal.site.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads, downloads_page
+from generator._internal.site.portal.front_page import front_news, front_page
 from generator._internal.site.portal.guide_page import guide_page
 from generator._internal.site.portal.required_disclosures_page import codes_link, codes_page
 from generator._internal.site.portal.township_page import township_pages
@@ -71,15 +69,6 @@ from generator._internal.site.search.vocabulary import words_file
 
 ABOUT_CODE = "about-qr/"
 OFFLINE = "offline/"
-
-
-def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLink]]:
-    """Return the villages of each township, by its folder, as lines of a list."""
-    lines: dict[str, list[ListLink]] = {}
-    for summary in villages_of(summaries):
-        line = ListLink(summary.name, _("已撤销") if summary.is_closed else "", None, f"{summary.slug}/")
-        lines.setdefault(summary.township, []).append(line)
-    return lines
 
 
 def portal_site(
@@ -130,20 +119,26 @@ def portal_plan(
         }
         for folder in grouped
     }
-    entries = partial(_home_entries, config, summaries, readings, downloads, is_compared=is_compared)
+    entries = partial(_home_entries, summaries, readings, downloads, is_compared=is_compared)
+    # The summary of a village that was withheld may tell of pages that are gone.
+    withheld = {one.slug for one in unbuilt}
+    news = front_news([one for one in summaries if one.slug not in withheld], titles, remember)
+    names = (nav, names_digest(summaries), townships)
+    township_page = partial(township_pages, titles=titles, rates=news["rates"])
     page_groups = [
         CachedPageGroup("pages", nav, partial(_static_pages, config, renderer, readings)),
+        CachedPageGroup("names", names, partial(_name_pages, config, townships, summaries, renderer)),
         CachedPageGroup(
-            "names",
-            (nav, names_digest(summaries), townships, is_compared, bool(downloads.files)),
-            partial(_name_pages, config, townships, summaries, renderer, entries),
+            "front",
+            (names, is_compared, bool(downloads.files), news),
+            partial(front_page, config.settings, townships, summaries, renderer, entries, news),
         ),
         *search_parts(townships, summaries, titles, main, remember),
         *(
             CachedPageGroup(
                 f"township {township.folder}",
-                (nav, township, stale[township.folder]),
-                partial(township_pages, township, grouped[township.folder], renderer, stale[township.folder]),
+                (nav, township, stale[township.folder], news["rates"]),
+                partial(township_page, township, grouped[township.folder], renderer, stale[township.folder]),
                 grouped[township.folder],
             )
             for township in townships
@@ -261,15 +256,10 @@ def _name_pages(
     townships: Sequence[Township],
     summaries: Sequence[VillageSummary],
     renderer: Renderer,
-    entries: Callable[[], Sequence[MenuEntry]],
 ) -> Iterator[LazyPage]:
     """Yield the pages that list villages by name."""
     names = names_parts(townships, summaries) if is_paged(summaries) else ()
-    pages = [
-        _home(config, townships, summaries, renderer, entries()),
-        county_search_page(config, townships, summaries, renderer, names),
-        *names_pages(names, renderer),
-    ]
+    pages = [county_search_page(config, townships, summaries, renderer, names), *names_pages(names, renderer)]
     return made_of(pages)
 
 
@@ -327,7 +317,6 @@ def _nav(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> 
 
 
 def _home_entries(
-    config: CountyConfig,
     summaries: Sequence[VillageSummary],
     readings: Mapping[str, Page],
     downloads: Downloads,
@@ -346,39 +335,8 @@ def _home_entries(
     if downloads.files:
         entries.append(MenuEntry(_("下载数据"), _("全县各村公开的数据，供统计和分析"), DOWNLOADS))
     if any(summary.kind == "county" for summary in summaries):
-        entries.insert(
-            0, MenuEntry(translate_term(config.settings.county_name), _("补贴标准、通知"), "county/", "gov")
-        )
+        entries.insert(0, MenuEntry(_("县里公开的"), _("补贴标准、通知"), "county/", "gov"))
     return entries
-
-
-def _home(
-    config: CountyConfig,
-    townships: Sequence[Township],
-    summaries: Sequence[VillageSummary],
-    renderer: Renderer,
-    entries: Sequence[MenuEntry],
-) -> Page:
-    settings = config.settings
-    common = {
-        "title": translate_term(settings.title),
-        "count": len(villages_of(summaries)),
-        "doors": entries,
-        "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
-    }
-    lines = village_lines(summaries)
-    if is_paged(summaries):
-        letters = township_links(townships, summaries, lines)
-        content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
-    else:
-        content = renderer.content(
-            "portal.html.j2",
-            "",
-            townships=[(t.name, f"{t.folder}/", lines.get(t.folder, [])) for t in townships],
-            typed={line.title: typed(line.title) for links in lines.values() for line in links},
-            **common,
-        )
-    return Page("", translate_term(settings.title), translate_term(settings.title), content, section="")
 
 
 def about_code_page(settings: Settings, renderer: Renderer) -> Page:
@@ -399,46 +357,3 @@ def offline_page(renderer: Renderer) -> Page:
     """Return the page that is displayed offline in place of a page that is not cached."""
     content = renderer.content("offline.html.j2", OFFLINE)
     return Page(OFFLINE, _("没有网络时怎么看"), _("打开过的页，没有网络也能看"), content, section="")
-
-
-@frozen
-class TownshipLink:
-    """A link to a township, with its number of villages and its pinyin search keys (``typed``).
-
-    ``villages`` are listed here only where the township has no page that lists them.
-    """
-
-    title: str
-    url: str
-    count: int
-    typed: str
-    villages: Sequence[ListLink] = ()
-
-
-def township_links(
-    townships: Sequence[Township],
-    summaries: Sequence[VillageSummary],
-    lines_of: Mapping[str, Sequence[ListLink]],
-) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
-    """Return the townships below the letters that their names begin with.
-
-    ``lines_of`` are the villages of each township, by folder, as lines of a list.
-    """
-    slugs = {summary.slug for summary in summaries}
-    counts = Counter(summary.township for summary in villages_of(summaries))
-    titles = township_titles(townships)
-    links = []
-    for township in sorted(townships, key=lambda entry: order_of(entry.name)):
-        has_page = township.folder in slugs
-        links.append(
-            TownshipLink(
-                titles[township.folder],
-                f"{township.folder}/",
-                counts[township.folder],
-                typed(township.name),
-                () if has_page else lines_of.get(township.folder, ()),
-            )
-        )
-    return tuple(
-        (letter, tuple(group)) for letter, group in groupby(links, key=lambda link: letter_of(link.title))
-    )

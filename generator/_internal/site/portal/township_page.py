@@ -16,14 +16,21 @@ from generator._internal.model.period import Period
 from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
 from generator._internal.model.village import Township
-from generator._internal.reports.village_summaries import LateRecord, NewestBooks, VillageSummary
+from generator._internal.reports.village_summaries import (
+    HeadlineRate,
+    LateRecord,
+    NewestBooks,
+    VillageSummary,
+)
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
 from generator._internal.site.ledger_summary import by_period
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.number_text import day, rounded_amount
+from generator._internal.site.portal.village_news import latest_news, updated_note
 from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.county_search import TitlesOf
 from generator._internal.site.search.township_answers import township_answers_file
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
@@ -35,22 +42,29 @@ _REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStat
 
 
 class VillageCard(NamedTuple):
-    """One village: its size or that it is dissolved (``note``), its balance, and sentences on its books.
+    """One village: its size and last update (``note``), its balance, and its books ``until`` a day.
 
-    ``cautions`` are those without which the balance, or the lack of one, would mislead.
+    ``figures`` are the balance's parts and the period's sums, each with its name. Without ``cautions`` the
+    balance, or the lack of one, would mislead.
     """
 
     name: str
     url: str
     note: str
     balance: str = ""
-    lines: tuple[str, ...] = ()
+    until: str = ""
+    figures: tuple[tuple[str, str], ...] = ()
     cautions: tuple[str, ...] = ()
+
+    @property
+    def lines(self) -> tuple[str, ...]:
+        """Return all but the balance as text, for counties' templates."""
+        return tuple(filter(None, (self.until, *map(" ".join, self.figures), *self.cautions)))
 
     @property
     def label(self) -> str:
         """Return what stands before the balance in a picture, a copied text and speech."""
-        qualifiers = _("；").join(one.rstrip("。.") for one in self.cautions)
+        qualifiers = _("；").join(one.rstrip("。.") for one in (self.until, *self.cautions) if one)
         name = _("{text}（{qualifiers}）").format(text=self.name, qualifiers=qualifiers)
         return _("{village}账上还有").format(village=name) if self.balance else name
 
@@ -96,7 +110,13 @@ def balance_of(books: Sequence[NewestBooks]) -> str:
 
 
 def township_pages(
-    township: Township, villages: Sequence[VillageSummary], renderer: Renderer, unbuilt: Mapping[str, str]
+    township: Township,
+    villages: Sequence[VillageSummary],
+    renderer: Renderer,
+    unbuilt: Mapping[str, str],
+    *,
+    titles: TitlesOf = lambda _slug: None,
+    rates: Sequence[HeadlineRate] = (),
 ) -> Iterator[LazyPage | File]:
     """Yield the page with the figures of a township's ``villages``, and what search tells of it.
 
@@ -106,10 +126,9 @@ def township_pages(
     cards, late, unpublished, corrected = [], [], [], []
     doubts = {slug: (name, _("网页这次没有更新，不知道现在的情况")) for slug, name in unbuilt.items()}
     for village in villages:
-        card = _card(village)
+        card = village_card(village)
         if village.slug in unbuilt:
-            stale = doubts[village.slug][1]
-            card = card._replace(lines=(*card.lines, stale), cautions=(*card.cautions, stale))
+            card = card._replace(cautions=(*card.cautions, doubts[village.slug][1]))
         elif doubt := _doubt(village):
             doubts[village.slug] = village.name, doubt
         cards.append(card)
@@ -124,6 +143,8 @@ def township_pages(
         url,
         title=title,
         cards=cards,
+        rates=rates,
+        latest=latest_news(titles, [one for one in villages if one.slug not in unbuilt]),
         anchor=PUNCTUALITY,
         late=late,
         unpublished=unpublished,
@@ -153,7 +174,7 @@ def _doubt(village: VillageSummary) -> str:
             count=details.undated
         )
     is_known = village.is_closed or details.late or any(details.counts.get(state) for state in _REGISTERED)
-    return "" if is_known else _("还没有登记过张贴")
+    return "" if is_known or not any(details.counts.values()) else _("还没有登记过张贴")
 
 
 def _late_line(village: VillageSummary) -> ListLink:
@@ -194,37 +215,26 @@ def _unpublished_line(village: VillageSummary) -> ListLink:
     return ListLink(village.name, note, None, f"{village.slug}/calendar/")
 
 
-def _card(village: VillageSummary) -> VillageCard:
+def village_card(village: VillageSummary) -> VillageCard:
+    """Return the card with a village's newest ledger."""
     url, books, count = f"{village.slug}/", village.details.books, village.households
     if village.is_closed:
         # Its money has gone to its successors.
-        return VillageCard(village.name, url, _("已撤销"), cautions=(_("已撤销"),))
-    note = ngettext("{count} 户", count).format(count=count) if count else ""
+        return VillageCard(village.name, url, "", cautions=(_("已撤销"),))
+    size = ngettext("{count} 户", count).format(count=count) if count else ""
+    note = " · ".join(filter(None, (size, updated_note(village.details))))
     if not books:
-        lines = (_("还没有公开的账"),)
-        return VillageCard(village.name, url, note, lines=lines, cautions=lines)
-    balance, told = balance_of(books), tuple(book_lines(books))
-    return VillageCard(
-        village.name,
-        url,
-        note,
-        balance,
-        told,
-        (told[0], *_omissions(books), *passing_remarks(books[0].passing)),
+        return VillageCard(village.name, url, note, cautions=(_("还没有公开的账"),))
+    period, until, balance = Period.parse(books[0].period).title, books[0].until, balance_of(books)
+    until = _("截至{day}").format(day=day(date.fromisoformat(until))) if until else period
+    sums = (
+        *((translate_term(one.entity), Decimal(one.closing)) for one in books if balance and len(books) > 1),
+        (_("{period}收入").format(period=period), total_of(books, "income")),
+        (_("{period}支出").format(period=period), total_of(books, "expense")),
     )
-
-
-def book_lines(books: Sequence[NewestBooks]) -> Iterator[str]:
-    """Yield the sentences on a village's newest ledger."""
-    period, until = Period.parse(books[0].period).title, max(entry.until for entry in books)
-    yield _("截至{day}").format(day=day(date.fromisoformat(until))) if until else period
-    if len(books) > 1 and balance_of(books):
-        parts = (f"{translate_term(one.entity)} {rounded_amount(Decimal(one.closing))}" for one in books)
-        yield _("，").join(parts)
-    yield from _omissions(books)
-    income, expense = (rounded_amount(total_of(books, figure)) for figure in ("income", "expense"))
-    yield _("{period}收入 {income}，支出 {expense}").format(period=period, income=income, expense=expense)
-    yield from passing_remarks(books[0].passing)
+    figures = tuple((name, rounded_amount(value)) for name, value in sums)
+    cautions = (*_omissions(books), *passing_remarks(books[0].passing))
+    return VillageCard(village.name, url, note, balance, until, figures, cautions)
 
 
 def _omissions(books: Sequence[NewestBooks]) -> Iterator[str]:

@@ -58,7 +58,7 @@ def township_answers_file(
                 *_ASKED_OF_CHANGES,
             ),
             _naming(_("{township}各村里，网页上有更正记录的是{names}。"), township, corrected)
-            or _("各村的网页上没有更正记录。"),
+            or _("暂无更正"),
             *(remarks[slug] for slug in unbuilt),
         ),
     )
@@ -83,7 +83,7 @@ def _entry(
         "lines": [(line.title, "", line.note, f"../{line.url}") for line in villages if is_short],
         "remarks": (
             *remarks,
-            _("这里按各村交来的记录算；有的村的网页可能还没有跟着更新，那里才是已经公开的。"),
+            _("以各村页面为准。"),
         ),
         "source": _("{township}各村的账").format(township=township.name),
     }

@@ -18,10 +18,12 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
+from generator._internal.reports.village_summaries import HeadlineRate
 from generator._internal.site.answers.documents import title_notes
 from generator._internal.site.answers.time_spans import months_of, months_text
 from generator._internal.site.answers.year_answers import entity_sentence
 from generator._internal.site.downloads.data_zip import NAME as ZIP
+from generator._internal.site.entitlement.headline_rates import headline_rates
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
@@ -114,6 +116,7 @@ class HomeView:
     punctuality_url: str = ""
     comparison_url: str = ""
     subjects: tuple[tuple[str, str, ListLink], ...] = ()
+    rates: tuple[HeadlineRate, ...] = ()
 
 
 def home_page(village_data: VillageData, renderer: Renderer, view: HomeView) -> Page:
@@ -188,6 +191,7 @@ def home_view(
         projects=item_things(village_data, "projects")[:_MAX_NAMED],
         figures_url=township_figures_url(village.township) if village.kind == "township" and villages else "",
         punctuality_url=punctuality_url(village),
+        rates=tuple(headline_rates(village_data)),
     )
 
 

@@ -160,7 +160,8 @@ def year_view(
     source = _("{span}的「{item}」。").format(span=span, item=item_title) + _source_note(year)
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
-    lead, last_year = _lead(village_data, year, span, item_title), _last_year(village_data, year, years)
+    lead = _lead(village_data, year, span, item_title)
+    last_year = against_last_year(village_data, year, years)
     lead = lead.noting(remarks)
     return YearView(
         title=title,
@@ -306,7 +307,8 @@ def _large(village_data: VillageData, year: LedgerYear, listing: YearPayments) -
     )
 
 
-def _last_year(village_data: VillageData, year: LedgerYear, years: Sequence[LedgerYear]) -> LastYear:
+def against_last_year(village_data: VillageData, year: LedgerYear, years: Sequence[LedgerYear]) -> LastYear:
+    """Return ``year`` compared with the one before it among ``years``."""
     before = next((other for other in years if other.year == year.year - 1), None)
     common = _whole_periods(village_data, year) & _whole_periods(village_data, before) if before else set()
     if before is None or not common:

@@ -54,6 +54,7 @@
       each("[data-filter-list] [data-name]", function (entry) {
         entry.hidden = entry.dataset.name.toLowerCase().indexOf(wanted) < 0;
       });
+      each("[data-filter-list] details", function (fold) { fold.open = !!wanted; });
       each("[data-filter-list] section", function (section) {
         section.hidden = !section.querySelector("[data-name]:not([hidden])");
       });

@@ -66,9 +66,9 @@
   // A township's page is built without its villages' records; their figures come from the portal's page.
   function villages(card) {
     fetch(card.querySelector("a.more").href).then(function (answer) { return answer.text(); }).then(function (text) {
-      var found = new DOMParser().parseFromString(text, "text/html").querySelector(".villages");
-      found.querySelectorAll("a").forEach(function (link) { link.href = link.getAttribute("href").slice(3); });
-      card.replaceWith(found);
+      var page = new DOMParser().parseFromString(text, "text/html");
+      page.querySelectorAll("a[href]").forEach(function (link) { link.href = link.getAttribute("href").slice(3); });
+      card.replaceWith(page.querySelector(".villages") || card, page.querySelector(".news") || "");
     }).catch(function () {});
   }
 

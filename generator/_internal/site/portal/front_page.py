@@ -1,0 +1,134 @@
+"""The county's front page: the way to each village, the rates, and what is new."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import groupby
+from typing import Any
+
+from generator._internal.config.settings import Settings
+from generator._internal.messages import _, translate_term
+from generator._internal.model.frozen import frozen
+from generator._internal.model.site import Page
+from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import VillageSummary
+from generator._internal.site.cached_parts import LazyPage, Remember, by_township, made_of
+from generator._internal.site.parts.links import ListLink, MenuEntry
+from generator._internal.site.parts.pagination import is_paged, township_titles, villages_of
+from generator._internal.site.parts.pinyin import letter_of, order_of, typed
+from generator._internal.site.portal.village_news import latest_news, newest_lines, progress_note
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.search.county_search import TitlesOf
+
+
+def front_news(summaries: Sequence[VillageSummary], titles: TitlesOf, remember: Remember) -> dict[str, Any]:
+    """Return the template's variables that follow the records; an unchanged township is not unpacked."""
+    found = [
+        remember(f"news {folder}", villages, partial(_township_news, titles))
+        for folder, villages in by_township(villages_of(summaries)).items()
+    ]
+    # The village with the most to show comes last, and so leads; the others fill its gaps.
+    tours = sorted((tour for own in found for tour in own["tours"]), key=lambda tour: tour[:2])
+    return {
+        "rates": [rate for one in summaries if one.kind == "county" for rate in one.details.rates],
+        "posted": newest_lines(line for own in found for line in own["posted"]),
+        "corrected": newest_lines(line for own in found for line in own["corrected"]),
+        "progress": {url: note for own in found for url, note in own["progress"].items()},
+        "starts": {kind: url for *_size, starts in tours for kind, url in starts.items()},
+    }
+
+
+def _township_news(titles: TitlesOf, villages: Sequence[VillageSummary]) -> dict[str, object]:
+    posted, corrected = latest_news(titles, villages)
+    progress = {f"{one.slug}/": progress_note(one.details) for one in villages}
+    tours = [
+        (len(starts), sum(one.details.counts.values()), {**starts, "name": one.name})
+        for one in villages
+        if (starts := one.details.starts) and not one.is_closed
+    ]
+    return {"posted": posted, "corrected": corrected, "progress": progress, "tours": tours}
+
+
+def front_page(
+    settings: Settings,
+    townships: Sequence[Township],
+    summaries: Sequence[VillageSummary],
+    renderer: Renderer,
+    doors: Callable[[], Sequence[MenuEntry]],
+    news: Mapping[str, object],
+) -> Iterator[LazyPage]:
+    """Yield the page with its ``front_news``; of a large county it names the townships alone."""
+    title, lines = translate_term(settings.title), village_lines(summaries)
+    common = {
+        "title": title,
+        "count": len(villages_of(summaries)),
+        "doors": doors(),
+        "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+        **news,
+    }
+    if is_paged(summaries):
+        letters = township_links(townships, summaries, lines)
+        content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
+    else:
+        content = renderer.content(
+            "portal.html.j2",
+            "",
+            townships=[(t.name, f"{t.folder}/", lines.get(t.folder, [])) for t in townships],
+            typed={line.title: typed(line.title) for links in lines.values() for line in links},
+            **common,
+        )
+    return made_of([Page("", title, title, content, section="")])
+
+
+def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLink]]:
+    """Return the villages of each township, by its folder, as lines of a list."""
+    lines: dict[str, list[ListLink]] = {}
+    for summary in villages_of(summaries):
+        line = ListLink(summary.name, _("已撤销") if summary.is_closed else "", None, f"{summary.slug}/")
+        lines.setdefault(summary.township, []).append(line)
+    return lines
+
+
+@frozen
+class TownshipLink:
+    """A link to a township, with its number of villages and its pinyin search keys (``typed``).
+
+    ``villages`` are listed here only where the township has no page that lists them.
+    """
+
+    title: str
+    url: str
+    count: int
+    typed: str
+    villages: Sequence[ListLink] = ()
+
+
+def township_links(
+    townships: Sequence[Township],
+    summaries: Sequence[VillageSummary],
+    lines_of: Mapping[str, Sequence[ListLink]],
+) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
+    """Return the townships below the letters that their names begin with.
+
+    ``lines_of`` are the villages of each township, by folder, as lines of a list.
+    """
+    slugs = {summary.slug for summary in summaries}
+    counts = Counter(summary.township for summary in villages_of(summaries))
+    titles = township_titles(townships)
+    links = []
+    for township in sorted(townships, key=lambda entry: order_of(entry.name)):
+        has_page = township.folder in slugs
+        links.append(
+            TownshipLink(
+                titles[township.folder],
+                f"{township.folder}/",
+                counts[township.folder],
+                typed(township.name),
+                () if has_page else lines_of.get(township.folder, ()),
+            )
+        )
+    return tuple(
+        (letter, tuple(group)) for letter, group in groupby(links, key=lambda link: letter_of(link.title))
+    )

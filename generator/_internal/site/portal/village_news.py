@@ -1,0 +1,71 @@
+"""What is new in the villages: how far each has published, and the latest postings and corrections."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from heapq import nlargest
+from typing import NamedTuple
+
+from generator._internal.messages import _
+from generator._internal.model.period import Period
+from generator._internal.reports.village_summaries import SummaryDetails, VillageSummary
+from generator._internal.site.parts.number_text import day_beside, month_of
+from generator._internal.site.search.county_search import TitlesOf
+
+_MOST_NEWS = 3
+
+
+class NewsLine(NamedTuple):
+    """A posting or correction; ``turn`` counts down within a village, so that one day names several."""
+
+    day: str
+    turn: int
+    url: str
+    title: str
+    note: str
+
+
+def latest_news(titles: TitlesOf, villages: Sequence[VillageSummary]) -> list[list[NewsLine]]:
+    """Return the latest postings and the latest corrections of ``villages``.
+
+    They come from the titles on each village's own site, which have no list of persons and no digest of a
+    held-back record.
+    """
+    news: list[list[NewsLine]] = [[], []]
+    for village in villages:
+        pages = {page[0]: page for page in (titles(village.slug) or {}).get("pages", ()) if page[3]}
+        posted = {url: page[2] for url, page in pages.items() if page[2]}
+        corrected = {one.url: one.day for one in reversed(village.details.news) if one.url in pages}
+        for lines, days in zip(news, (posted, corrected), strict=True):
+            for turn, url in enumerate(nlargest(_MOST_NEWS, days, key=days.__getitem__)):
+                note = f"{village.name} · {_day(days[url], village.details)}"
+                lines.append(NewsLine(days[url], -turn, f"{village.slug}/{url}", pages[url][1], note))
+    return list(map(newest_lines, news))
+
+
+def newest_lines(lines: Iterable[Iterable[object]]) -> list[NewsLine]:
+    """Return the few newest of ``lines``, which may have been through JSON."""
+    return nlargest(_MOST_NEWS, map(NewsLine._make, lines))
+
+
+def progress_note(details: SummaryDetails) -> str:
+    """Return how far a village's books go and when it last published; what it lacks is not mentioned."""
+    if not details.books:
+        return updated_note(details)
+    period, until = Period.parse(details.books[0].period), details.books[0].until
+    reach = period.title
+    if until and until != period.end.isoformat():
+        reach = _day(until, details)
+    elif until and period.end.year == details.year:
+        reach = month_of(period.end)
+    return " · ".join(filter(None, (_("账目公开到{period}").format(period=reach), updated_note(details))))
+
+
+def updated_note(details: SummaryDetails) -> str:
+    """Return when a village last posted or corrected something; "" if that is unknown."""
+    return details.updated and _("{day}更新").format(day=_day(details.updated, details))
+
+
+def _day(text: str, details: SummaryDetails) -> str:
+    return day_beside(date.fromisoformat(text), details.year)

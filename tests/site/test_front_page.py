@@ -1,0 +1,149 @@
+"""The county's and a township's page say how far villages have published, the rates, and what is new."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from generator._internal.builder.summarise_village import summary_details
+from generator._internal.model.village import Township
+from generator._internal.reports.village_summaries import SummaryCache, VillageSummary, pack_summary
+from generator._internal.site.entitlement.headline_rates import headline_rates
+from generator._internal.site.portal.downloads_page import NO_DOWNLOADS
+from generator._internal.site.portal.portal_site import portal_plan
+from generator._internal.site.portal.starting_points import starting_points
+from generator._internal.site.portal.village_news import progress_note
+from generator._internal.site.renderer import Renderer
+from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger, open_village
+from tests.support.pages.parsing import Parsed
+from tests.support.pages.summaries import packed
+from tests.support.sample import ROOT
+
+RENDERER = Renderer(ROOT / "site_config" / "theme")
+SEPTEMBER = {"entity": "村集体", "period": "2026-09", "until": "2026-09-30"}
+BOOKS = SEPTEMBER | {"income": "1", "expense": "2", "closing": "3"}
+RATES = "编号,项目,对象,标准,单位,文件,咨询\n1,高龄津贴,九十岁,100.00,月,1号,民政局\n"
+
+
+def drawn(config, summaries, titles, group="front", unbuilt=()) -> str:
+    townships = [
+        Township(name, "云溪镇", name) for name in sorted({one.township for one in summaries} - {""})
+    ]
+    _site, groups = portal_plan(
+        config, townships, summaries, RENDERER, titles, NO_DOWNLOADS, {}, unbuilt=unbuilt
+    )
+    (_url, make), *_files = next(one for one in groups if one.name == group).make()
+    return make().content
+
+
+def summarised(book, site) -> VillageSummary:
+    return VillageSummary(pack_summary(book.village, summary_details(book, site)), SummaryCache())
+
+
+def corrected(url: str, day: str) -> dict[str, str]:
+    return {"url": url, "record": url, "title": "", "day": day, "commit": day, "text": ""}
+
+
+@pytest.mark.parametrize(
+    ("books", "year", "note"),
+    [
+        ([BOOKS], 2026, "账目公开到9月 · 10月14日更新"),
+        ([BOOKS], 2027, "账目公开到2026年9月 · 2026年10月14日更新"),
+        ([BOOKS | {"until": "2026-09-12"}], 2026, "账目公开到9月12日 · 10月14日更新"),
+        ([], 2026, "10月14日更新"),
+    ],
+)
+def test_a_village_s_line_claims_no_more_than_its_books_cover(books, year: int, note: str):
+    assert progress_note(packed(books=books, year=year, updated="2026-10-14").details) == note
+
+
+def test_a_county_of_one_ledger_shows_it_and_nothing_empty_held_back_or_withheld(county: SmallCounty):
+    county.put("finance/2026-09.csv", ledger("2,租金,村集体,银行,租赁收入,300.00,,"))
+    county.put("notice/2026-10-12.yaml", "标题: 停水\n日期: 不知道\n")
+    county.register(
+        "财务收支,2026-09,1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-30,公开栏,",
+        "通知公告,2026-10-12,1,公开,文书,监委会,2026-10-09,2026-10-09,2026-10-30,公开栏,",
+    )
+    book = county.book()
+    site = draw(book)
+    villages, titles = [summarised(book, site)], {"liuhe": json.loads(file_at(site, "search/titles.json"))}
+    front = Parsed(drawn(book.config, villages, titles.get))
+
+    assert front.texts("h2") == ["云溪镇", "最近公开", "有疑问，找谁"]
+    assert front.texts("li")[0] == "柳河村账目公开到9月 · 10月9日更新"
+    assert {url for url in front.values("href") if "liuhe" in url} == {"liuhe/", "liuhe/finance/2026-09/"}
+    for group in ("front", "township yunxi"):
+        assert "liuhe/finance/" in drawn(book.config, villages, titles.get, group)
+        assert "liuhe/finance/" not in drawn(book.config, villages, titles.get, group, [book.village])
+
+
+def test_a_village_that_owes_nothing_yet_is_not_named_among_the_late(county: SmallCounty):
+    book = county.book(date(2025, 9, 20))
+    page = drawn(book.config, [summarised(book, draw(book))], {}.get, "township yunxi")
+
+    assert "柳河村" in page and "柳河村" not in page.partition("没有按时公开的")[2]
+
+
+def test_of_300_villages_only_the_three_latest_postings_and_corrections_are_named(config):
+    pages = [["a/", "账", "2026-10-09", "ab"], ["b/", "通知", "2026-10-09", "cd"], ["held/", "账", "", ""]]
+    news = [corrected(url, "2026-10-19") for url in ("held/", "", "b/", "b/")]
+    summaries = [packed(slug=f"t{n}", kind="township", township=f"t{n}") for n in range(20)]
+    summaries += [
+        packed(slug=f"v{n:03}", name="甲村", township=f"t{n % 20}", books=[BOOKS], news=news * (n == 7))
+        for n in range(300)
+    ]
+    page = drawn(config, summaries, lambda _slug: {"name": "甲村", "pages": pages})
+
+    named = [url for url in Parsed(page).values("href") if url.startswith("v")]
+    assert named == ["v299/a/", "v298/a/", "v297/a/", "v007/b/"]
+    assert len(page.encode()) < 6_000
+
+
+@pytest.mark.parametrize(
+    ("rate", "expected"), [("50.00", [("50", True)]), ("100.00", [("100", False)]), ("待定", [])]
+)
+def test_a_scheme_shows_its_lowest_rate_unless_the_table_is_held_back(county: SmallCounty, rate, expected):
+    county.write(
+        "content/_county/subsidy_standard/2026.csv", f"{RATES}2,高龄津贴,八十岁,{rate},月,1号,民政局\n"
+    )
+    office = open_village(county.book().config, "county")
+
+    assert [(one.lowest, one.has_higher) for one in headline_rates(office)] == expected
+
+
+def test_the_county_s_rates_stand_on_its_own_page_the_front_page_and_a_township_s(config):
+    office = open_village(config, "county")
+    site = draw(office)
+    summaries = [summarised(office, site), packed(slug="a", name="甲村", township="t")]
+    pages = [drawn(config, summaries, {}.get, group) for group in ("front", "township t")]
+
+    for page in (*pages, site.pages[0].content.partition('class="doors"')[0]):
+        assert {"110 元/亩", "50 元/月起", "15.75 元/亩"} <= set(Parsed(page).texts("b"))
+
+
+def test_starting_points_are_pages_that_exist_and_only_a_demonstration_has_them(config, books, sites):
+    book, site = books["qingshi"], sites["qingshi"]
+    starts = summary_details(book, site).starts
+    real = replace(book, config=replace(config, settings=replace(config.settings, is_demo=False)))
+
+    assert {"bill", "list", "vote", "rules"} <= starts.keys()
+    assert {url.partition("#")[0] for url in starts.values()} <= {page.url for page in site.pages}
+    assert summary_details(real, site).starts == {}
+
+
+def test_an_expired_list_is_no_starting_point(config):
+    assert "list" not in starting_points(open_village(config, "shiqiao", date(2027, 6, 1)))
+
+
+def test_the_village_with_most_to_show_leads_and_another_fills_its_gaps(config):
+    summaries = [
+        packed(slug="a", name="甲村", township="t", starts={"home": "a/", "bill": "a/1/", "vote": "a/2/"}),
+        packed(slug="b", name="乙村", township="u", starts={"home": "b/", "rules": "b/3/"}),
+    ]
+    found = Parsed(drawn(config, summaries, {}.get))
+
+    assert found.texts("a")[0] == "从甲村看起"
+    assert found.values("href")[:4] == ["a/", "a/1/", "a/2/", "b/3/"]
