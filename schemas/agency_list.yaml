@@ -24,9 +24,10 @@ disclosure:
   answers:
     summary:
       asked: [代办事项有哪些, 代办有没有经费]
-      counts: 项
       time: record
-      say: "代办和承接的事项共 {count}，工作经费合计 {工作经费:sum}。"
+      say: "替{委托部门:list}办事，工作经费合计 {工作经费:sum}。"
+      also:
+        - {where: {工作经费: ["0"]}, say: "没有经费的：{事项:list}。"}
   laws:
     date_order: {rules: [{dates: [准入日, 施行日, 截止日]}]}
     continuous: {rules: [{column: 序号}]}

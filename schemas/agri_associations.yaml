@@ -23,11 +23,8 @@ disclosure:
   answers:
     summary:
       asked: [村里有哪些合作社, 有什么种养协会]
-      counts: 个
       time: record
-      say: "协会和合作社有 {count}。"
-      also:
-        - {say: "{组织:list}。"}
+      say: "有{组织:list}。"
   laws:
     limits: {rules: [{less: 本村会员, more: 会员}]}
     credit_code: {rules: [{column: 统一社会信用代码, prefixes: ["51", "52", "93"]}]}

@@ -26,12 +26,11 @@ disclosure:
   answers:
     summary:
       asked: [干部评议结果, 干部称不称职]
-      counts: 人
+      counts: 人次
       time: record
-      say: "评议了 {count}。"
+      say: "评议结果：{结果:tally}。"
       also:
-        - {where: {结果: [优秀]}, say: "评为优秀的 {count}。"}
-        - {where: {结果: [不称职]}, say: "评为不称职的 {count}。", none: 没有人评为不称职。}
+        - {where: {结果: [不称职]}, none: 没有人评为不称职。, say: "评为不称职的：{职务:list}。"}
   laws:
     sums: {rules: [{is: 参评, of: [优秀, 称职, 基本称职, 不称职]}]}
     requires: {rules: [{where: {上年结果: [不称职], 结果: [不称职]}, filled: [说明], articles: {village: [VC18-33, VC25-38], community: [RC25-37-unfit]}}]}

@@ -32,7 +32,7 @@ disclosure:
       asked: [村里有哪些资产, 集体的房子机器值多少钱, 固定资产有多少]
       counts: 项
       time: record
-      say: "固定资产登记了 {count}，原值合计 {原值:sum}。"
+      say: "固定资产原值合计 {原值:sum}。"
       also:
         - {say: "净值合计 {净值:sum}。"}
         - {where: {使用状况: [已处置]}, say: "其中 {count}已经处置。"}

@@ -25,8 +25,9 @@ disclosure:
   answers:
     summary:
       asked: [帮政府做了哪些事, 协助工作的经费到了多少]
-      counts: 项
-      say: "协助政府的工作 {count}，经费到账 {到账:sum}，支出 {支出:sum}，结余 {结余:sum}。"
+      say: "协助政府工作的经费到账 {到账:sum}，支出 {支出:sum}，结余 {结余:sum}。"
+      also:
+        - {say: "做的事：{事项:list}。"}
   laws:
     period_balance: {by: [事项]}
     continuity: {by: [事项]}

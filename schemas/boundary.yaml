@@ -21,6 +21,11 @@ disclosure:
   cadence: standing
   applies_to: [township, county]
   basis: {}
+  answers:
+    summary:
+      asked: [最近一次区划调整是什么时候]
+      top: 批准日
+      say: "最近一次是{批准日}批准的{类型:list}，涉及{原名称:list}。"
   laws:
     requires: {rules: [{filled: [会议同意日], where: {类型: [设立, 撤销, 合并, 范围调整, 小组合并, 小组设立]}}, {filled: [原代码, 现代码], where: {类型: [代码变更]}}]}
     date_order: {rules: [{dates: [会议同意日, 批准日, 公告日]}]}

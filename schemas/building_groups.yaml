@@ -25,11 +25,10 @@ disclosure:
   answers:
     summary:
       asked: [院落谁在牵头, 有哪些自治小组]
-      counts: 个
       time: record
-      say: "院落自治组织有 {count}。"
+      say: "有{组织:list}。"
       also:
-        - {say: "{组织:list}。"}
+        - {say: "产生方式：{产生方式:list}。"}
   laws:
     date_order: {rules: [{dates: [推选日, 届满日]}]}
     ageing: {rules: [{due: 届满日, where: {类型: [院落议事会, 楼栋自治小组, 邻里互助会, 小区自管会]}}]}

@@ -27,7 +27,7 @@ disclosure:
       asked: [干部报酬和误工补贴一共发了多少钱]
       say: "干部报酬和误工补贴共发 {发放金额:sum}。"
       also:
-        - {where: {计算单位: [月]}, having: 发放金额, say: "其中按月领的，单项最高每月 {标准:largest}。"}
+        - {where: {计算单位: [月]}, having: 发放金额, top: 标准, say: "{岗位:list}每月 {标准}，是最高的一项。"}
         - {over: year, say: "共发 {发放金额:sum}。"}
       heading: 报酬和误工补贴共发
       figure: "发放金额:sum"
@@ -47,7 +47,9 @@ disclosure:
       question: 按月领报酬的，每人是多少钱？
       asked: [干部一个月拿多少钱, 干部一个月工资多少, 干部一年拿多少钱, 干部一年工资多少]
       where: {计算单位: [月]}
-      say: "按月领的报酬，单项最高每月 {标准:largest}。"
+      having: 发放金额
+      top: 标准
+      say: "{岗位:list}每月 {标准}，是最高的一项。"
       also:
         - {rows: each, where: {计算单位: [月]}, say: "{岗位}每人每月 {标准}。"}
         - {over: year, where: {计算单位: [月]}, say: "共发 {发放金额:sum}。"}

@@ -28,12 +28,12 @@ disclosure:
   answers:
     summary:
       asked: [中央财政项目有哪些, 中央拨了多少钱]
-      counts: 个
       time: to_date
-      say: "中央财政项目 {count}，总资金 {总资金:sum}。"
+      say: "中央财政项目总资金 {总资金:sum}。"
       also:
         - {say: "其中中央资金 {中央资金:sum}。"}
         - {say: "已使用 {已使用:sum}。"}
+        - {say: "用在{项目:list}。"}
       heading: 总资金
       figure: "总资金:sum"
   laws:

@@ -18,6 +18,13 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  answers:
+    summary:
+      asked: [问题线索办结了多少]
+      time: record
+      say: "受理 {受理:sum}，已办结 {已办结:sum}，正在办理 {正在办理:sum}。"
+      also:
+        - {say: "办结的里查实 {办结中查实:sum}。"}
   laws:
     sums: {rules: [{is: 受理, of: [已办结, 正在办理]}]}
     limits: {rules: [{less: 已办结, more: 受理}, {less: 办结中查实, more: 已办结}, {less: 已反馈, more: 受理}]}

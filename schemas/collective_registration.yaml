@@ -28,6 +28,7 @@ disclosure:
       asked: [集体经济组织登记了没有, 集体有多少成员, 一共多少股]
       say: "{名称:latest}最近一次登记是{登记日:latest}。"
       also:
+        - {say: "章程通过日是{章程通过日:latest}。"}
         - {say: "成员 {成员数:latest}。"}
         - {say: "份额 {份额数:latest}。"}
   laws:

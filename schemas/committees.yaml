@@ -21,9 +21,6 @@ disclosure:
   answers:
     summary:
       asked: [村里有哪些委员会, 治安卫生找哪个委员会]
-      counts: 个
-      say: "下设委员会 {count}。"
-      also:
-        - {say: "{委员会:list}。"}
+      say: "可以找{委员会:list}。"
   laws:
     sizes: {rules: [{number: 成员数, where: {委员会: [人民调解委员会]}, articles: {village: [PM10-8], community: [PM10-8]}}]}

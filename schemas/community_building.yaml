@@ -29,9 +29,10 @@ disclosure:
   answers:
     summary:
       asked: [社区营造花了多少钱, 社区营造办了什么]
-      counts: 个
       time: record
-      say: "社区营造项目 {count}，本年用了 {本年已用:sum}，预算还剩 {剩余:sum}。"
+      say: "社区营造本年用了 {本年已用:sum}，预算还剩 {剩余:sum}。"
+      also:
+        - {say: "用在{项目:list}。"}
       heading: "{year}年已用"
       figure: "本年已用:sum"
   laws:

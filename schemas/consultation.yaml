@@ -28,9 +28,7 @@ disclosure:
     summary:
       asked: [商量过哪些事, 协商的事办了没有]
       counts: 件
-      say: "协商了 {count}事。"
-      also:
-        - {where: {落实: [已落实]}, say: "已落实 {count}。"}
+      say: "商量的事，{落实:tally}。"
   laws:
     requires: {rules: [{filled: [落实日], where: {落实: [已落实]}}, {filled: [说明], where: {落实: [正在落实, 没有谈成]}}]}
     date_order: {rules: [{dates: [通知日, 协商日, 落实日]}]}

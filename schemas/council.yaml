@@ -49,7 +49,10 @@ disclosure:
   answers:
     summary:
       asked: [议事会批了哪些项目, 议事会通过了多少钱]
-      say: "议事会通过项目 {通过项目数}，共 {通过总额}；没有通过的 {未通过项目数}。"
+      say: "议事会通过的项目共 {通过总额}。"
+      also:
+        - {part: 通过, say: "通过的：{项目:list}。"}
+        - {part: 未通过, say: "没有通过的：{项目:list}。"}
       heading: 通过总额
       figure: 通过总额
   laws:

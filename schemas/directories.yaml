@@ -59,7 +59,11 @@ disclosure:
     summary:
       asked: [哪些事能找村里盖章, 村里该管哪些事]
       time: record
-      say: "名录列了履职事项 {履职事项数}，协助事项 {协助事项数}，用印事项 {用印事项数}。"
+      part: 用印
+      say: "可以盖章的：{事项:list}。"
+      none: 名录里没有用印事项。
+      also:
+        - {part: 准入, say: "批准新派的：{事项:list}，经费合计 {经费:sum}。"}
   laws:
     counts: {rules: [{stated: 履职事项数, part: 履职}, {stated: 协助事项数, part: 协助}, {stated: 用印事项数, part: 用印}, {stated: 准入事项数, part: 准入}]}
     date_order: {rules: [{part: 准入, dates: [批准日, 开始日, 有效期止]}]}

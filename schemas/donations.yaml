@@ -29,7 +29,7 @@ disclosure:
       asked: [收到多少捐款, 别人捐了什么, 捐的钱用到哪里了]
       having: 收到
       counts: 笔
-      say: "新收到捐赠 {count}：{款物:list}。"
+      say: "新收到的捐赠：{款物:list}。"
       none: 没有新收到的捐赠。
       also:
         - {having: 收到, where: {计量单位: [元, 万元]}, say: "其中捐款 {收到:sum}。"}

@@ -18,5 +18,9 @@ disclosure:
   cadence: event
   applies_to: [township]
   basis: {}
+  answers:
+    summary:
+      asked: [镇里哪些机构管换届]
+      say: "管换届的是{机构:list}。"
   laws:
     date_order: {rules: [{dates: [成立日, 结束日]}]}

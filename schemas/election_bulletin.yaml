@@ -18,6 +18,11 @@ disclosure:
   cadence: event
   applies_to: [township]
   basis: {}
+  answers:
+    summary:
+      asked: [换届走到哪一步了]
+      top: 止
+      say: "到{止}的一周，在办{阶段:list}。"
   laws:
     date_order: {rules: [{dates: [起, 止]}]}
     continuous: {rules: [{column: 周, by: [村]}]}

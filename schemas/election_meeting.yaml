@@ -47,7 +47,7 @@ disclosure:
   answers:
     summary:
       asked: [选举大会在哪里开的, 选举怎么计票]
-      say: "选举大会定在{大会日期}。"
+      say: "选举大会：{大会日期}。"
       also:
         - {say: "会场：{会场}。"}
         - {say: "结果公布日是{公布日期}。"}

@@ -26,7 +26,8 @@ disclosure:
     summary:
       asked: [换届公开了哪些事, 选民名单哪天贴的]
       part: 公开
-      counts: 项
-      say: "这次选举公开了 {count}事，最后一项公开于{公开日:latest}。"
+      say: "从{公开日:smallest}到{公开日:largest}陆续贴出。"
+      also:
+        - {part: 公开, say: "贴在：{地点:list}。"}
   laws:
     stages: {part: 公开, stage: 事项, date: 公开日, order: [选举日, 选举委员会名单, 选民名单, 职数和资格条件, 提名办法, 候选人名单, 投票时间地点和方式, 工作人员名单, 选举结果]}

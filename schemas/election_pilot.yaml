@@ -18,5 +18,9 @@ disclosure:
   cadence: event
   applies_to: [county]
   basis: {}
+  answers:
+    summary:
+      asked: [哪些村是换届试点]
+      say: "先试的是{村:list}。"
   laws:
     date_order: {rules: [{dates: [开始日, 结束日, 总结日]}]}

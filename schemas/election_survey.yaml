@@ -18,5 +18,9 @@ disclosure:
   cadence: event
   applies_to: [township]
   basis: {}
+  answers:
+    summary:
+      asked: [换届摸底做完没有]
+      say: "表里的摸底到{完成日:largest}都做完了。"
   laws:
     date_order: {rules: [{dates: [开始日, 完成日, 复核日]}]}

@@ -51,7 +51,12 @@ disclosure:
     summary:
       asked: [老人有什么去处, 有没有养老服务站, 孩子放学去哪里]
       time: record
-      say: "有养老设施 {养老设施数}，儿童设施 {儿童设施数}，运行经费 {运行经费}。"
+      part: 养老设施
+      say: "老人可以去{设施:list}。"
+      none: 表里没有养老设施。
+      also:
+        - {part: 儿童设施, say: "孩子可以去{设施:list}。"}
+        - {say: "运行经费 {运行经费}。"}
   laws:
     counts: {rules: [{stated: 养老设施数, part: 养老设施}, {stated: 儿童设施数, part: 儿童设施}]}
     part_totals: {rules: [{stated: 运行经费, part: 经费, of: 金额}]}

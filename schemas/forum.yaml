@@ -22,8 +22,7 @@ disclosure:
   answers:
     summary:
       asked: [院坝会开了几次, 提的意见解决了几条]
-      counts: 次
-      say: "开会 {count}，提出意见 {提出意见:sum}，已解决 {已解决:sum}。"
+      say: "会上提出意见 {提出意见:sum}，已解决 {已解决:sum}。"
   laws:
     limits: {rules: [{less: 已解决, more: 提出意见}]}
     in_period: {rules: [{dates: [日期]}]}

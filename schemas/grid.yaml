@@ -40,7 +40,10 @@ disclosure:
     summary:
       asked: [有几个网格, 巡逻了几次]
       time: record
-      say: "共有网格 {网格数}，共 {户数}；巡逻 {巡逻次数}。"
+      part: 网格
+      say: "分为{网格:list}。"
+      also:
+        - {say: "巡逻 {巡逻次数}。"}
   laws:
     counts: {rules: [{stated: 网格数, part: 网格}, {stated: 巡逻次数, part: 巡逻}]}
     part_totals: {rules: [{stated: 户数, part: 网格, of: 户数}]}

@@ -25,8 +25,9 @@ disclosure:
   answers:
     summary:
       asked: [组里议了什么事, 小组议事会开了几次]
-      counts: 件
-      say: "小组议事会议了 {count}事，最近一次是 {日期:latest}。"
+      top: 日期
+      rows: each
+      say: "{组}议了「{议题:brief}」：{结果:brief}。"
   laws:
     sums: {rules: [{is: 实到, of: [赞成, 反对, 弃权]}]}
     sizes: {rules: [{number: 应到, articles: {village: [PR-group-council], community: [PR-group-council]}}]}

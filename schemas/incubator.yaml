@@ -19,5 +19,10 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  answers:
+    summary:
+      asked: [孵化中心和社工站做了什么]
+      time: record
+      say: "各站点开展项目 {开展项目:sum}，课程讲座 {课程讲座:sum}，培训 {培训:sum}。"
   laws:
     total: {label: 站点, total: 合计, of: [面积, 入驻组织, 课程讲座, 培训, 开展项目]}

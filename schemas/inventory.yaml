@@ -27,6 +27,14 @@ disclosure:
       asked: [盘点结果怎么样, 账和实物对得上吗]
       counts: 项
       time: record
+      say: "盘点结果：{结果:tally}。"
+      also:
+        - {where: {结果: [盘亏]}, say: "盘亏的有{名称:list}。"}
+        - {having: 差数, say: "比账上多的有{名称:list}。"}
+    agreeing:
+      question: 盘点的东西有多少和账上相符？
+      counts: 项
+      time: record
       say: "清查盘点了 {count}。"
       also:
         - {where: {差数: ["0"]}, say: "其中 {count}和账上相符。"}

@@ -26,10 +26,7 @@ disclosure:
       asked: [共建单位办了什么, 认领的事办成没有]
       counts: 件
       time: record
-      say: "驻区单位认领了 {count}事。"
-      also:
-        - {where: {状态: [已完成]}, say: "已完成 {count}。"}
-        - {where: {状态: [未履行]}, say: "未履行 {count}。"}
+      say: "驻区单位认领的事，{状态:tally}。"
   laws:
     date_order: {rules: [{dates: [认领日, 约定完成日]}, {dates: [认领日, 完成日]}]}
     ageing: {rules: [{due: 约定完成日, done: 完成日, where: {状态: [进行中, 未履行]}}]}

@@ -26,9 +26,7 @@ disclosure:
     summary:
       asked: [帮扶了多少困难户, 困难帮扶办了几件]
       counts: 件
-      say: "登记帮扶 {count}。"
-      also:
-        - {where: {状态: [已办结]}, say: "已办结 {count}。"}
+      say: "帮扶的事，{状态:tally}。"
   laws:
     date_order: {rules: [{dates: [发现日, 研究日, 落实日, 办结日]}]}
     requires: {rules: [{filled: [办结日], where: {状态: [已办结]}}, {filled: [研究日], where: {状态: [已办结, 帮扶中]}, articles: {village: [VC25-28]}}]}

@@ -30,6 +30,8 @@ disclosure:
     summary:
       asked: [普法讲了几场, 有没有法律讲座]
       say: "普法活动 {场次}，参加 {人次}。"
+      also:
+        - {part: 活动, say: "讲了：{主题:list}。"}
   laws:
     counts: {rules: [{stated: 场次, part: 活动}]}
     part_totals: {rules: [{stated: 人次, part: 活动, of: 人次}]}

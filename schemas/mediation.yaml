@@ -24,9 +24,7 @@ disclosure:
     summary:
       asked: [调解了多少纠纷, 矛盾调成了几件]
       counts: 件
-      say: "受理调解 {count}。"
-      also:
-        - {where: {结果: [调成]}, say: "调成 {count}。"}
+      say: "调解的事，{结果:tally}。"
   laws:
     date_order: {rules: [{dates: [受理日, 办结日]}]}
     ageing: {rules: [{due: 期限, done: 办结日}]}

@@ -49,7 +49,9 @@ disclosure:
   answers:
     summary:
       asked: [微项目办了哪些事, 微项目花了多少钱]
-      say: "微项目 {项目数}，资金 {资金}，参加 {参加}。"
+      say: "微项目资金 {资金}，参加 {参加}。"
+      also:
+        - {part: 微项目, say: "用在{项目:list}。"}
       heading: 资金
       figure: 资金
   laws:

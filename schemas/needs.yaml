@@ -26,9 +26,7 @@ disclosure:
     summary:
       asked: [大家提的需求办了几件, 需求办成了没有]
       counts: 件
-      say: "登记需求 {count}。"
-      also:
-        - {where: {状态: [已办结]}, say: "已办结 {count}。"}
+      say: "大家提的需求，{状态:tally}。"
   laws:
     date_order: {rules: [{dates: [提出日, 立项日, 办结日]}]}
     requires: {rules: [{filled: [对应项目], where: {状态: [已办结, 办理中]}}, {filled: [办结日], where: {状态: [已办结]}}]}

@@ -21,6 +21,11 @@ disclosure:
   cadence: yearly
   applies_to: [county, township]
   basis: {}
+  answers:
+    summary:
+      asked: [县里有多少个村]
+      time: record
+      say: "有建制村 {建制村:sum}，社区 {社区:sum}，小组 {小组合计:sum}，常住人口 {常住人口:sum}。"
   laws:
     sums: {rules: [{is: 村（社区）合计, of: [建制村, 社区]}, {is: 小组合计, of: [村民小组, 居民小组]}]}
     total: {label: 镇, total: 合计, of: [建制村, 社区, 村（社区）合计, 村民小组, 居民小组, 小组合计, 户数, 常住人口, 面积]}

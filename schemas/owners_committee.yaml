@@ -26,11 +26,13 @@ disclosure:
   answers:
     summary:
       asked: [小区有没有业委会, 哪些小区成立了业委会]
-      counts: 个
       time: record
-      say: "登记了小区 {count}。"
+      where: {组织: [业主委员会]}
+      say: "有业主委员会的是{小区:list}。"
+      none: 表里的小区都没有业主委员会。
       also:
-        - {where: {组织: [业主委员会]}, say: "有业主委员会的是{小区:list}。"}
+        - {where: {组织: [物业管理委员会]}, say: "有物业管理委员会的是{小区:list}。"}
+        - {where: {组织: [未成立]}, say: "还没有成立的是{小区:list}。"}
   laws:
     limits: {rules: [{less: 参加表决, more: 业主总数}, {less: 同意, more: 参加表决}]}
     shares:

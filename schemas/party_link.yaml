@@ -17,6 +17,10 @@ disclosure:
   cadence: standing
   applies_to: [village, community]
   basis: {}
+  answers:
+    summary:
+      asked: [党务公开在哪里看]
+      say: "党务由{公开单位}另行公开。"
   laws:
     reference:
       rules:

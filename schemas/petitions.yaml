@@ -40,10 +40,7 @@ disclosure:
     summary:
       asked: [反映的问题办了多少, 群众诉求办了几件]
       counts: 件
-      say: "受理诉求 {count}。"
-      also:
-        - {where: {结果: [已办结]}, say: "已办结 {count}。"}
-        - {where: {结果: [办理中]}, say: "还在办的 {count}。"}
+      say: "大家反映的事，{结果:tally}。"
   laws:
     date_order: {rules: [{dates: [受理日, 限办日]}, {dates: [受理日, 答复日]}, {dates: [答复日, 限办日]}]}
     ageing: {rules: [{due: 限办日, done: 答复日}]}

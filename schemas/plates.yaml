@@ -23,9 +23,10 @@ disclosure:
       asked: [村里挂了几块牌子, 牌子摘了没有]
       counts: 块
       time: record
-      say: "检查了牌子 {count}。"
+      where: {可以挂: [是]}
+      say: "可以挂的牌子有 {count}。"
+      none: 表里的牌子都不能挂。
       also:
-        - {where: {处理: [保留]}, say: "保留 {count}。"}
         - {where: {处理: [已摘除]}, say: "已摘除 {count}。"}
         - {where: {处理: [待摘除]}, say: "待摘除 {count}。"}
   laws:

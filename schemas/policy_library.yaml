@@ -20,6 +20,14 @@ disclosure:
   cadence: yearly
   applies_to: [county, township]
   basis: {}
+  answers:
+    summary:
+      asked: [哪些文件还有效]
+      time: record
+      counts: 项
+      say: "表里的文件，{状态:tally}。"
+      also:
+        - {where: {状态: [已废止]}, say: "已废止的：{标题:list}。"}
   laws:
     date_order: {rules: [{dates: [成文日, 施行日, 失效日]}]}
     requires: {rules: [{filled: [失效日], where: {状态: [已废止]}}]}

@@ -43,12 +43,11 @@ disclosure:
   answers:
     all:
       asked: [村里搞了哪些工程, 工程一共花了多少钱, 有哪些建设项目, 有哪些工程]
-      counts: 项
       time: to_date
-      say: "工程共 {count}，预算合计 {预算:sum}。"
+      say: "工程预算合计 {预算:sum}。"
       also:
         - {say: "累计已付 {已付:sum}。"}
-        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
+        - {having: 不经村账, say: "已付的钱里 {不经村账:sum}不经村账。"}
         - {where: {进度: [施工中]}, say: "正在施工的是{项目:list}。"}
         - {where: {进度: [未开工]}, say: "还没有开工的是{项目:list}。"}
         - {where: {进度: [停工]}, say: "停工的是{项目:list}。"}
@@ -72,7 +71,7 @@ disclosure:
       say: "{项目}预算 {预算}。"
       also:
         - {say: "累计已付 {已付}。"}
-        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
+        - {having: 不经村账, say: "已付的钱里 {不经村账:sum}不经村账。"}
         - {say: "施工单位：{施工单位}。"}
         - {say: "合同价 {合同价}。"}
         - {say: "结算价 {结算价}。"}

@@ -32,7 +32,10 @@ disclosure:
       asked: [政府购买了哪些服务, 购买服务花了多少钱]
       counts: 项
       time: to_date
-      say: "购买服务 {count}，合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
+      say: "购买服务的合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
+      also:
+        - {say: "请的是{承接单位:list}。"}
+        - {say: "{验收:tally}。"}
       heading: 合同金额
       figure: "合同金额:sum"
   laws:

@@ -20,5 +20,9 @@ disclosure:
   cadence: event
   applies_to: [township, county]
   basis: {}
+  answers:
+    summary:
+      asked: [候选人联审通过多少人]
+      say: "各批合计送审 {送审:sum}，通过 {通过:sum}，未通过 {未通过:sum}。"
   laws:
     sums: {rules: [{is: 送审, of: [通过, 未通过]}]}

@@ -25,9 +25,8 @@ disclosure:
     summary:
       asked: [应收款有多少, 哪些钱该收没收, 旧欠有多少]
       having: 尚欠
-      counts: 笔
       time: record
-      say: "应收款还有 {尚欠:sum}没有收回，共 {count}。"
+      say: "应收款还有 {尚欠:sum}没有收回。"
       none: 表里没有未收回的应收款。
       heading: 还没有收回
       figure: "尚欠:sum"

@@ -29,12 +29,10 @@ disclosure:
   answers:
     summary:
       asked: [救灾款有多少, 救灾物资发到哪里了, 受灾补了什么, 救灾的钱还剩多少]
-      counts: 项
-      say: "救灾救助款物登记了 {count}。"
+      say: "救灾救助款物有{名称:list}。"
       also:
         - {where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}，结存 {结存:sum}。", none: 没有资金类款项。}
         - {where: {种类: [资金]}, having: 上期结存, say: "资金的上期结存 {上期结存:sum}。"}
-        - {where: {种类: [物资]}, say: "物资有{名称:list}。"}
         - {over: year, where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}。"}
   laws:
     sums: {rules: [{is: 结存, of: [上期结存, 接收], less: [使用]}]}

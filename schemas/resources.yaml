@@ -26,9 +26,8 @@ disclosure:
   answers:
     summary:
       asked: [村里有多少集体土地, 集体的山和塘有多少亩, 集体有多少地]
-      counts: 处
       time: record
-      say: "集体资源登记了 {count}，共 {面积:sum}。"
+      say: "集体资源共 {面积:sum}。"
       also:
         - {say: "发包 {发包:sum}，闲置 {闲置:sum}。"}
       heading: 集体资源

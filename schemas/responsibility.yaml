@@ -19,6 +19,12 @@ disclosure:
   cadence: yearly
   applies_to: [township]
   basis: {}
+  answers:
+    summary:
+      asked: [包村领导是谁]
+      time: record
+      say: "{村:list}都写明了包村领导和驻村干部。"
+      lines: {title: 包村领导, by: 村, note: "{包村领导:list}"}
   laws:
     date_order: {rules: [{dates: [开始日, 结束日]}]}
     distinct: {rules: [{columns: [包村领导, 驻村干部]}]}

@@ -40,10 +40,8 @@ disclosure:
     all:
       asked: [村干部有哪些人, 村干部名单, 两委班子都有谁, 现在谁当干部, 村干部都有谁, 有几个干部, 干部有几人]
       part: 名单
-      counts: 个
-      say: "名册列了 {count}职务。"
+      say: "任职人员（含名册上的小组长）共 {姓名:persons}。"
       also:
-        - {part: 名单, say: "任职人员（含名册上的小组长）共 {姓名:persons}。"}
         - {say: "任期：{任期}。"}
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:

@@ -25,8 +25,9 @@ disclosure:
   answers:
     summary:
       asked: [公章盖了几次, 公章用在哪里]
-      counts: 次
-      say: "登记用印 {count}，最近一次是{用印日:latest}。"
+      top: 用印日
+      rows: each
+      say: "最近一次盖章的是「{用印内容:brief}」，由{批准人}批准。"
   laws:
     distinct: {rules: [{columns: [批准人, 保管人]}]}
     requires: {rules: [{filled: [会议决议], where: {重大事项: [是]}}]}

@@ -25,10 +25,7 @@ disclosure:
     all:
       question: 这里能办哪些事？
       asked: [村里能办哪些事, 便民服务站办什么, 办事去哪个窗口]
-      counts: 项
-      say: "这里能办 {count}事。"
-      also:
-        - {say: "{事项:list}。"}
+      say: "这里能办{事项:list}。"
     service:
       question: "{事项}怎么办？"
       asked: ["{事项}在哪里办", "{事项}要带什么材料", "{事项}几天办好", "{事项}收不收钱"]

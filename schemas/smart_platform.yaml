@@ -26,11 +26,11 @@ disclosure:
   answers:
     summary:
       asked: [智慧平台花了多少钱]
-      counts: 个
       time: to_date
-      say: "平台模块 {count}，合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
+      say: "平台的合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
       heading: 合同金额
       figure: "合同金额:sum"
+      lines: {title: 收集什么信息, by: 模块, note: "{采集数据:list}"}
   laws:
     sums: {rules: [{is: 未付, of: [合同金额], less: [已付]}]}
     date_order: {rules: [{dates: [签约日, 到期日]}]}

@@ -19,6 +19,13 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  answers:
+    summary:
+      asked: [社会组织年检合格吗]
+      time: record
+      counts: 家
+      where: {状态: [正常]}
+      say: "状态正常的社会组织，年检{年检:tally}。"
   laws:
     credit_code: {rules: [{column: 统一社会信用代码, prefixes: ["51", "52", "53"]}]}
     date_order: {rules: [{dates: [成立登记日, 证书有效期止]}]}

@@ -17,6 +17,13 @@ disclosure:
   cadence: yearly
   applies_to: [county]
   basis: {}
+  answers:
+    summary:
+      asked: [社会组织有多少家]
+      time: record
+      say: "社会组织年初 {年初:sum}，年末 {年末:sum}。"
+      also:
+        - {say: "新登记 {新登记:sum}，注销 {注销:sum}。"}
   laws:
     sums: {rules: [{is: 年末, of: [年初, 新登记], less: [注销]}]}
     total: {label: 类型, total: 合计, of: [年初, 新登记, 注销, 年末]}

@@ -31,7 +31,9 @@ disclosure:
       asked: [社工项目花了多少钱, 社工项目付了多少]
       counts: 个
       time: to_date
-      say: "社工项目 {count}，合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
+      say: "社工项目的合同金额 {合同金额:sum}，已付 {已付:sum}，未付 {未付:sum}。"
+      also:
+        - {say: "{状态:tally}。"}
       heading: 合同金额
       figure: "合同金额:sum"
   laws:

@@ -28,7 +28,7 @@ disclosure:
       asked: [专项资金有多少, 上级拨的专款用在哪里, 专项资金还剩多少]
       say: "专项资金收到 {收到:sum}，用了 {使用:sum}，结余 {结余:sum}。"
       also:
-        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
+        - {having: 不经村账, say: "本期的钱里 {不经村账:sum}不经村账。"}
         - {having: 上期结转, say: "上期结转 {上期结转:sum}。"}
         - {over: year, say: "收到 {收到:sum}，用了 {使用:sum}。"}
       heading: 专项资金结余
@@ -39,7 +39,7 @@ disclosure:
       each: 编号
       say: "{资金名称}收到 {收到}，用了 {使用}，结余 {结余}。"
       also:
-        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
+        - {having: 不经村账, say: "本期的钱里 {不经村账:sum}不经村账。"}
         - {having: 上期结转, say: "上期结转 {上期结转:sum}。"}
         - {say: "来源是{来源}，指定用于{指定用途}。"}
         - {over: year, say: "{资金名称}收到 {收到:sum}，用了 {使用:sum}。"}

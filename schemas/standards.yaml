@@ -21,6 +21,13 @@ disclosure:
   cadence: yearly
   applies_to: [township]
   basis: {}
+  answers:
+    summary:
+      asked: [规范化建设达标没有]
+      time: record
+      having: 未达标项
+      say: "评估时没有达标的有 {未达标项:sum}，在{标准:list}方面。"
+      none: 评估的各项都达标了。
   laws:
     sums: {rules: [{is: 应查项, of: [达标项, 未达标项]}]}
     date_order: {rules: [{dates: [评估日, 整改期限]}, {dates: [评估日, 整改完成日]}]}

@@ -27,11 +27,8 @@ disclosure:
   answers:
     all:
       asked: [有哪些补贴, 可以领什么补贴, 县里的补贴政策]
-      counts: 条
       time: record
-      say: "县里公布了 {count}补贴标准。"
-      also:
-        - {say: "{项目:list}。"}
+      say: "县里公布了{项目:list}的标准。"
     pay_days:
       question: 补贴什么时候发？
       asked: [补贴什么时候到账]

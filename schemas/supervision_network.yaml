@@ -23,8 +23,9 @@ disclosure:
   answers:
     summary:
       asked: [有哪些监督员, 监督员提了多少意见]
-      counts: 个
       time: record
-      say: "监督员岗位 {count}，提出意见 {提出意见:sum}，已改 {已改:sum}。"
+      say: "可以找{岗位:list}。"
+      also:
+        - {say: "提出意见 {提出意见:sum}，已改 {已改:sum}。"}
   laws:
     limits: {rules: [{less: 已改, more: 提出意见}]}

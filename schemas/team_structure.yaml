@@ -28,7 +28,8 @@ disclosure:
     summary:
       asked: [班子有几个人, 班子里有几个女的]
       say: "表里列了{组织:list}的人数和构成。"
-      lines: {title: 各届班子, by: 届次, note: "{组织}：{人数}，其中女 {女}"}
+      also:
+        - {rows: each, say: "{组织}（{届次}）：{人数}，女 {女}，35 岁及以下 {三十五岁及以下}。"}
   laws:
     sums: {rules: [{is: 人数, of: [男, 女]}, {is: 人数, of: [三十五岁及以下, 三十六至五十五岁, 五十六岁及以上]}, {is: 人数, of: [大专及以上, 高中及以下]}, {is: 人数, of: [连任, 新任]}]}
     limits: {rules: [{less: 党员, more: 人数}]}

@@ -44,7 +44,13 @@ disclosure:
     summary:
       asked: [哪些事不该村里办, 村里帮政府办哪些事]
       time: record
-      say: "清单列了自治事项 {自治事项数}，协助事项 {协助事项数}，负面事项 {负面事项数}；协助经费 {协助经费}。"
+      part: 自治
+      say: "自己该办的：{事项:list}。"
+      none: 清单里没有自治事项。
+      also:
+        - {part: 协助, say: "帮政府办的：{事项:list}。"}
+        - {part: 负面, say: "不该办的：{事项:list}。"}
+        - {say: "协助经费 {协助经费}。"}
   laws:
     counts: {rules: [{stated: 自治事项数, part: 自治}, {stated: 协助事项数, part: 协助}, {stated: 负面事项数, part: 负面}]}
     part_totals: {rules: [{stated: 协助经费, part: 协助, of: 经费}]}

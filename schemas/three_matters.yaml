@@ -49,7 +49,11 @@ disclosure:
     summary:
       asked: [我的事该找谁办, 大事小事私事怎么分]
       time: record
-      say: "列了大事 {大事数}，小事 {小事数}，私事 {私事数}。"
+      say: "大事找政府，小事找村（居）委会，私事自己办。"
+      also:
+        - {part: 大事, say: "大事：{事项:list}。"}
+        - {part: 小事, say: "小事：{事项:list}。"}
+        - {part: 私事, say: "私事：{事项:list}。"}
   laws:
     counts: {rules: [{stated: 大事数, part: 大事}, {stated: 小事数, part: 小事}, {stated: 私事数, part: 私事}]}
     requires: {rules: [{part: 大事, filled: [说明], where: {进度: [长期办理]}}, {part: 小事, filled: [说明], where: {进度: [长期办理]}}]}

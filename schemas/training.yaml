@@ -20,6 +20,13 @@ disclosure:
   cadence: yearly
   applies_to: [township, county]
   basis: {}
+  answers:
+    summary:
+      asked: [干部培训学了什么]
+      time: record
+      say: "学了{课程:list}。"
+      also:
+        - {say: "各次实到相加 {实到:sum}。"}
   laws:
     limits: {rules: [{less: 合格, more: 参加考试}]}
     budget: {rules: [{plan: 应到, actual: 实到}, {plan: 实到, actual: 参加考试}]}

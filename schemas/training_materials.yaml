@@ -20,5 +20,9 @@ disclosure:
   cadence: event
   applies_to: [county, township]
   basis: {}
+  answers:
+    summary:
+      asked: [选举有什么宣传资料]
+      say: "可以看{资料:list}。"
   laws:
     sums: {rules: [{is: 留存, of: [数量], less: [已发]}]}

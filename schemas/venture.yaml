@@ -35,7 +35,9 @@ disclosure:
   answers:
     summary:
       asked: [公益创投给了谁, 公益创投有多少钱]
-      say: "公益创投预算 {总预算}，申报 {申报数}，资助合计 {资助合计}，结余 {结余}。"
+      say: "公益创投预算 {总预算}，资助合计 {资助合计}，结余 {结余}。"
+      also:
+        - {part: 项目, having: 资助, say: "给了{申报单位:list}。"}
       heading: 资助合计
       figure: 资助合计
   laws:

@@ -46,10 +46,11 @@ disclosure:
     summary:
       asked: [村里以后打算做什么, 发展规划, 这几年有什么计划]
       counts: 项
-      say: "{名称}列了任务 {任务数}。"
+      part: 任务
+      say: "规划的事，{状态:tally}。"
       also:
+        - {part: 任务, say: "打算做：{任务:list}。"}
         - {part: 任务, say: "计划投资 {投资:sum}。"}
-        - {part: 任务, where: {状态: [已完成]}, say: "已完成 {count}。"}
   laws:
     majority: {votes: 表决}
     counts: {rules: [{stated: 任务数, part: 任务}]}

@@ -23,8 +23,9 @@ disclosure:
   answers:
     summary:
       asked: [志愿者做了哪些事, 志愿服务多少小时]
-      counts: 次
-      say: "志愿活动 {count}，服务共 {总时长:sum}。"
+      say: "志愿服务共 {总时长:sum}。"
+      also:
+        - {say: "做的事：{活动:list}。"}
       heading: 志愿服务
       figure: "总时长:sum"
   laws:

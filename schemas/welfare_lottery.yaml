@@ -25,9 +25,10 @@ disclosure:
   answers:
     summary:
       asked: [福彩公益金用在哪里, 福彩资助了多少钱]
-      counts: 个
       time: to_date
-      say: "福彩公益金项目 {count}，资助 {资助金额:sum}，已使用 {已使用:sum}，结余 {结余:sum}。"
+      say: "福彩公益金资助 {资助金额:sum}，已使用 {已使用:sum}，结余 {结余:sum}。"
+      also:
+        - {say: "用在{项目:list}。"}
       heading: 资助金额
       figure: "资助金额:sum"
   laws:

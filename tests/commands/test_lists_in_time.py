@@ -47,7 +47,7 @@ def test_neither_the_setting_nor_the_option_as_of_prolongs_a_list(root: Path, tm
     exported += "".join(path.read_text("utf-8") for path in (tmp_path / "docs").rglob("*elderly.md"))
 
     for page in (by_option, by_setting, exported):
-        assert NAME not in page and "公示期已满" in page
+        assert NAME not in page and "公示已结束" in page
     assert cunwu("publish", tmp_path / "www", "--root", root).returncode == 0
 
 
@@ -75,7 +75,7 @@ def test_a_list_on_display_is_downloaded_as_totals_and_called_missing_where_it_i
     shutil.rmtree(root / "content_private/dong")
     page = built(root)
 
-    assert "缺少它" in page and "公示期已满" not in page
+    assert "缺少它" in page and "公示已结束" not in page
     assert (root / DATA).read_text("utf-8") == totals
     assert "[list-missing]" in cunwu("check", "--root", root).stdout
 

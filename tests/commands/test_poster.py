@@ -110,7 +110,7 @@ def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_
     assert "名单不在公示期" in done.stdout
     assert names
     assert [name for name in names if name in text] == []
-    assert "公示期已满" in text
+    assert "公示已结束" in text
 
 
 def test_without_an_address_the_clerk_is_informed_once_that_there_is_no_code(small: Path, tmp_path: Path):

@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.build.sample_site import build, commit
 from tests.support.pages.parsing import Parsed
-from tests.support.sample import copy_sample, lean_sample, tree
+from tests.support.sample import copy_sample, tree
 from tests.support.soak import with_soak
 
 FILE = "content/qingxi/qingshi/finance/2026-03.csv"
@@ -167,14 +167,3 @@ def test_the_lists_and_the_audit_board_say_that_it_awaits_correction(planted: Pl
 
     assert lines == ["2026年3月 财务收支更正前不在网上公布 · 更正 1 次待更正"]
     assert (held["青石村"], held["石桥村"]) == ("1", "0")
-
-
-def test_an_error_that_is_not_yet_committed_is_reported_as_so(tmp_path: Path):
-    root = lean_sample(tmp_path / "county", "finance")
-    path = root / FILE
-    path.write_text(path.read_text(encoding="utf-8").replace(",村委会,", ",村委,", 1), encoding="utf-8")
-    build(root)
-
-    assert "扣下的版本：尚未入库的修改" in Parsed((root / "site" / PAGE).read_text(encoding="utf-8")).texts(
-        "p"
-    )

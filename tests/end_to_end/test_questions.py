@@ -383,7 +383,7 @@ def test_a_computed_answer_has_the_figure_of_the_time_and_the_side_asked_for(vil
 
 def test_the_card_says_what_the_page_that_it_leads_to_says(village: Page, address: str):
     said = "card => [...card.querySelectorAll('h2, .big, [data-sentence], .src, [data-line]')].map(part =>"
-    said += " part.tagName + part.className + part.textContent.replace(/\\s/g, ''))"
+    said += " part.tagName + part.textContent.replace(/\\s/g, ''))"
     ask(village, "村里欠了多少钱？")
     card = village.locator("[data-answer]")
     with village.context.new_page() as page:

@@ -131,7 +131,7 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
     villager.open_topic("补贴救助")
     villager.tap(villager.page.get_by_role("link", name="耕地地力保护补贴"))
     page = villager.page
-    text = villager.read(page.locator("[data-sentence]").first, page.locator(".say").first)
+    text = villager.read(page.locator(".payout > .head"), page.locator(".payout > .row"))
 
     for told in ("121", "69,811.50 元", "要查自己家的，请本人到服务窗口"):
         assert told in text
@@ -160,9 +160,9 @@ def test_a_reader_finds_how_the_road_stands(villager: Villager):
     villager.open_topic("工程与建设")
     page = villager.page
     villager.tap(page.get_by_role("link", name=re.compile("^三组道路硬化")).first)
-    text = villager.read(page.locator("article > p").first, page.locator(".say"))
+    text = villager.read(page.locator("article > p").first, page.locator(".say"), page.locator(".hero"))
 
-    for told in ("施工中", "还差 86 米路肩", "合同价的 79.5%", "已付 100,200 元"):
+    for told in ("施工中", "还差 86 米路肩", "合同价的 79.5%", "累计已付", "100,200 元"):
         assert told in text
 
 

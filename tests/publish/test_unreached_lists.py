@@ -98,7 +98,7 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 
     assert county.deploy(road, address) == (Outcome.KEPT, code)
-    assert county.shows() == (False, stays, stays) and "公示期已满" in county.page(EARLIER)
+    assert county.shows() == (False, stays, stays) and "公示已结束" in county.page(EARLIER)
     assert stays or "姓名暂时显示不了" in county.page(LATER)
     assert ("令牌过期" if address else "没有 CUNWU_PRIVATE") in capsys.readouterr().err
     assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")

@@ -53,6 +53,11 @@ def test_each_number_that_a_page_says_otherwise_is_a_finding():
         assert date_mentions_in(site(SAID.replace(old, new))) == [(PAGE, "seal-page-differs")]
 
 
+def test_the_total_on_the_card_is_held_to_the_commitment_like_the_sentence():
+    for total, found in (("1,650 元", []), ("¥1,650", []), ("1,560 元", [(PAGE, "seal-page-differs")])):
+        assert date_mentions_in(site(f'{SAID}</p><p class="big">{total}')) == found
+
+
 def test_a_closed_list_without_its_page_says_nothing_of_its_seal():
     files = site()
     del files[PAGE]

@@ -225,7 +225,7 @@ def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites)
         ("topics/finance/", "账上结余"),
         ("election/2026-04-18/", "4人当选"),
         ("contracts/2026/", "六组山坪塘的承包方是村干部近亲属"),
-        ("contracts/no-2025-06/", "承包方是六组养殖户，一年 3,800 元。承包方是村干部近亲属"),
+        ("contracts/no-2025-06/", "承包方是村干部近亲属"),
     ],
 )
 def test_the_answer_is_a_page_s_description_and_stands_before_any_fold(sites, url: str, words: str):

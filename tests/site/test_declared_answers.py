@@ -74,6 +74,12 @@ def chosen(path: Path, said: dict, part: str = "") -> list[dict[str, str]]:
         rows = [row for row in rows if re.sub(r"^0\.0+$", "0", row.get(name, "")) in words]
     if "having" in said:
         rows = [row for row in rows if Decimal(row.get(said["having"]) or 0) > 0]
+    if "top" in said:
+        rows = [
+            row
+            for row in rows
+            if all(one[said["top"]].zfill(12) <= row[said["top"]].zfill(12) for one in rows)
+        ]
     return [row for row in rows if row[said["this_year"]][:4] == year] if "this_year" in said else rows
 
 
@@ -95,6 +101,7 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
         rows = [row for row in rows if row[role["date"]] == max(other[role["date"]] for other in rows)]
     cells = [row[name] for row in rows if row.get(name)]
     if field["type"] == "date":
+        cells = {"largest": sorted(cells)[-1:], "smallest": sorted(cells)[:1]}.get(operation, cells)
         cells = ["{}年{}月{}日".format(*map(int, cell.split("-"))) for cell in cells]
     values = [Decimal(cell) if field["type"] in ("number", "integer") else cell for cell in cells]
     if not values:
@@ -103,6 +110,9 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
         return [" ".join(values[0].split())] if len(values[0]) <= 80 else []
     if operation == "range":
         return sorted({min(values), max(values)})
+    if operation == "tally":
+        words = sorted(dict.fromkeys(values), key=lambda word: -values.count(word))
+        return [part for word in words for part in (word, Decimal(values.count(word)))]
     if operation == "persons":
         return [Decimal(len(set(values)))]
     if operation == "list":

@@ -62,7 +62,7 @@ def test_tables_of_groups_alone_do_not_pass_for_the_village_s(county: SmallCount
     put(county, "debts/2026Q3", f"Z1,{entity},借款,信用社,修渠,500,0,0,500,,")
 
     for item in ("finance", "debts"):
-        assert ("只有组级集体的" in item_answers(county.book(), item)[0].in_short) == is_said
+        assert ("只有小组的" in item_answers(county.book(), item)[0].in_short) == is_said
 
 
 def notice(county: SmallCounty, text: str, title: str = "认证") -> None:

@@ -54,7 +54,10 @@ def test_land_compensation_tells_the_events_of_every_year(county: SmallCounty):
     lead, kind, household = item_answers(county.book(), "land_compensation")
 
     assert lead.value is None and lead.with_details.startswith("2025至2026年有 2 次记录")
-    assert "2025年10月9日记的是收到征地补偿 600 元" in lead.with_details
+    assert [(line.label.split()[0], line.figure) for line in lead.lines] == [
+        ("2025年10月9日", "600 元"),
+        ("2026年9月10日", "40 元"),
+    ]
     assert kind.heading == "土地补偿费（只算这一次）"
     assert "分到户的有 1 项，共 40 元" in household.with_details
 
@@ -75,7 +78,7 @@ def test_a_year_that_cannot_be_compared_tells_what_last_year_s_books_have(county
 
     said = year_answers(county.book(), 2026)[0].uncompared
 
-    assert "不作比较。2025年12月，收入 0 元，支出 300 元。" in said
+    assert "可比。2025年12月，收入 0 元，支出 300 元。" in said
 
 
 @pytest.mark.parametrize(("as_of", "is_said"), [(date(2026, 9, 2), False), (date(2026, 10, 20), True)])

@@ -202,4 +202,4 @@ def test_a_vacant_post_does_not_set_the_highest_pay(county: SmallCounty):
         "B2,村委会,副主任,0,5000,月,3,0,,空缺",
     )
 
-    assert "其中按月领的，单项最高每月 3,000 元" in answers(county, "cadre_pay")["pay"].with_details
+    assert "每月 3,000 元，是最高的一项" in answers(county, "cadre_pay")["yearly"].sentence

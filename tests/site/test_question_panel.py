@@ -139,7 +139,7 @@ def test_a_list_that_is_closed_has_no_groups(sites):
 def test_a_ledger_is_looked_at_by_whose_money_it_is(sites):
     found = Parsed(page_at(sites["qingshi"], "finance/2026-09/").content)
 
-    assert found.values("data-group") == ["村委会", "村集体", "组级集体"]
+    assert found.values("data-group") == ["村委会", "村集体", "村民小组"]
     assert "只看一本账：" in found.text
 
 

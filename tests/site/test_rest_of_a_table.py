@@ -71,7 +71,7 @@ def test_a_corrected_running_figure_has_the_day_that_was_named_or_that_of_the_co
     for note, day in (("", "9月20日"), ("已付截至3月31日", "3月31日")):
         posted(county, "工程项目", f"{note}\n{correction}")
 
-        assert answers(county, "projects")["project/1"].span == f"据2026年{day}记录"
+        assert answers(county, "projects")["project/1"].span == f"2026年{day}"
 
 
 def test_a_sum_of_money_names_the_money_that_has_another_unit(county: SmallCounty):

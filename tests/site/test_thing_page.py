@@ -50,7 +50,7 @@ def stages(page: Page) -> str:
 def test_a_road_is_traced_from_the_vote_to_the_last_payment(sites: dict[str, Site]):
     page = page_at(sites["qingshi"], "projects/no-2026-02/")
 
-    assert "已付 100,200 元，是合同价的 79.5%" in text_of(page.content)
+    assert "已付占合同价的 79.5%" in text_of(page.content)
     assert events(page) == [
         "2026年3月28日 开会决定 硬化三组道路：同意，金额 132,000 元",
         "6月2日 收三组道路硬化一事一议财政奖补 60,000 元",

@@ -49,7 +49,7 @@ def test_an_official_appraised_in_two_posts_is_not_two_persons(county: SmallCoun
     rows = (f"{post},甲氏青松,2025-12-20,40,38,30,8,0,0,优秀,," for post in ("书记", "主任"))
     put(county, "appraisal/2025", *rows)
 
-    assert "评议了 2 条（有同名的）" in answers(county, "appraisal")["summary"].with_details
+    assert "优秀 2 人次" in answers(county, "appraisal")["summary"].with_details
 
 
 def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):

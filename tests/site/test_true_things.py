@@ -91,7 +91,7 @@ def test_a_settled_project_is_measured_against_its_settled_price(county: SmallCo
     county.put("projects/2026.csv", PROJECTS + "1,村集体,道路,900,,,,,600,800,600,,2026-05-01,,已完工,\n")
     book = county.book()
 
-    assert thing_view(book, book.things.by_id["projects", "1"]).says == "已付 600 元，是结算价的 75%"
+    assert thing_view(book, book.things.by_id["projects", "1"]).says == "已付占结算价的 75%"
 
 
 def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):

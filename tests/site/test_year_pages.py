@@ -156,7 +156,7 @@ def test_a_year_says_which_months_it_has_and_which_it_lacks(sites, county: Small
     assert "上年底账上有640,167.81元＋收的比花的多28,861.26元＝9月30日账上有669,029.07元" in text_of(
         sites["qingshi"], "year/"
     )
-    assert "2025年同期没有完整的账，不能比。" in text
+    assert "从2025年10月1日起公开，还没有上一年同期的账可比。" in text
 
 
 def test_a_month_s_bill_has_bars_the_equation_the_rows_and_then_the_largest_payments(sites):

@@ -31,7 +31,7 @@ class RowChoice:
     They hold one of the words of ``where`` in each of its columns, a number above zero in ``having``,
     and a day or month of the record's year in ``this_year``. If ``is_over_year``, the year's earlier periods
     count too. With ``number`` ("one" or "several") none is chosen unless there are that many to choose from;
-    with "each" the sentence is said of every row by itself.
+    with "each" the sentence is said of every row by itself. Only the largest or latest in ``top`` stay.
     """
 
     part: str = ""
@@ -40,6 +40,7 @@ class RowChoice:
     this_year: str = ""
     is_over_year: bool = False
     number: str = ""
+    top: str = ""
 
 
 class InForce(NamedTuple):

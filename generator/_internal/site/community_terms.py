@@ -1,4 +1,4 @@
-"""Words the items' titles and questions for a community, which is no village."""
+"""Says the schemas' terms as people do: a community is no village, and nobody says 组级集体."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _WORDS = {
 
 def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
     """Return the context in which a place's pages are made. No word within a record is replaced."""
-    terms: dict[str, str] = {}
+    terms = {"组级集体": "居民小组" if village_data.village.kind == "community" else "村民小组"}
     if village_data.village.kind == "community":
         items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
         for text in {text for item in items for text in (item.title, item.question, item.description)}:

@@ -11,7 +11,7 @@ from typing import Any, TypeVar, TypeVarTuple
 
 from generator._internal.checks.bank_marks.standing_marks import Reconciled, reconciled_pages
 from generator._internal.checks.books.village_books import Books
-from generator._internal.checks.calendar.obligations import Obligation
+from generator._internal.checks.calendar.obligations import Obligation, first_day_of
 from generator._internal.checks.check_village import CheckedVillage
 from generator._internal.checks.kept_versions import check_as_shown
 from generator._internal.checks.receipt_checks import check_receipts
@@ -96,6 +96,11 @@ class VillageData:
     unfinished: frozenset[str] = frozenset()
     # By path, the earlier records with whose corrections a published balance has moved.
     followed: Mapping[str, list[Resource]] = field(default_factory=dict)
+
+    @property
+    def first_day(self) -> date:
+        """Return the day from which the village owes its periods."""
+        return first_day_of(self.village, self.config)
 
     def has_come(self, day: date) -> bool:
         """Return whether it is ``day`` or later. Pages ask here, so that they are built again on that day."""

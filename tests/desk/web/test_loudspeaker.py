@@ -39,5 +39,5 @@ def test_the_loudspeaker_and_the_picture_get_the_month_without_the_payee_s_name(
     assert 180 <= len(text) <= 240
     assert all(words in text for words in ("青石村", "支出一千二百元", "约六十一万四千七百零三元"))
     assert (points["figure"], points["lines"][0]["figure"]) == ("61.5 万元", "1,200 元")
-    assert "这一期没有村委会、组级集体的账，未计入" in points["remarks"][0]
+    assert "这一期没有村委会、村民小组的账，未计入" in points["remarks"][0]
     assert "王建国" not in text + json.dumps(points, ensure_ascii=False)

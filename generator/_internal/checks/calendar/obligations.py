@@ -189,7 +189,7 @@ def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Per
     return declared
 
 
-def _first_day(village: Village, config: CountyConfig) -> date:
+def first_day_of(village: Village, config: CountyConfig) -> date:
     """Return the day from which a village owes its periods."""
     return max(config.settings.disclosure_start, village.valid_from or date.min)
 
@@ -198,7 +198,7 @@ def _required_periods(
     package: Package, config: CountyConfig, as_of: date, only: Container[str] | None = None
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
-    start = _first_day(village, config)
+    start = first_day_of(village, config)
     for name, versions in (one for one in config.kept_items() if only is None or one[0] in only):
         for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
             period = Period.holding(start, kind)
@@ -237,7 +237,7 @@ def _obligation_with_file(
             # A list shows its names only on the days that the register gives.
             is_awaited = config.settings.requires_register or item.is_private
             return obligation(ObligationStatus.UNPOSTED if is_awaited else ObligationStatus.POSTED)
-        if due is None or item.period_kind is None or period.start < _first_day(resource.village, config):
+        if due is None or item.period_kind is None or period.start < first_day_of(resource.village, config):
             return obligation(ObligationStatus.HELD)
         state, days = _unpublished_status(due, as_of)
         return obligation(state, days_late=days)
@@ -363,7 +363,7 @@ def calendar_findings(
             and obligation.resource is not None
             and (config.settings.requires_register or obligation.item.is_private)
             and not _is_announced(obligation)
-            and not _is_archived(obligation, _first_day(package.village, config))
+            and not _is_archived(obligation, first_day_of(package.village, config))
         ):
             yield Finding.of("publication-missing", Place(obligation.resource.path), **message_args)
         elif obligation.is_posted and obligation.days_late and obligation.first_posting is not None:

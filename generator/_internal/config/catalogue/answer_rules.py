@@ -34,6 +34,7 @@ _OPERATIONS = {
     "range": _NUMBERS,
     "latest": None,
     "persons": ("string",),
+    "tally": ("string",),
     "brief": ("string",),
     "list": (*_NUMBERS, "string", "date"),
     "change": _NUMBERS,
@@ -42,7 +43,7 @@ _OPERATIONS = {
     "closing": _NUMBERS,
 }
 _STOCK_ROLES = ("opening", "closing", "balance")
-_CHOICE_KEYS = ("part", "where", "having", "this_year", "over", "rows")
+_CHOICE_KEYS = ("part", "where", "having", "this_year", "over", "rows", "top")
 _LEDGER_PLACEHOLDERS = ("when", "category", "entity", "account")
 
 
@@ -188,7 +189,9 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
     number = section.choice("rows", ("any", "one", "several", EACH_ROW), "any").removeprefix("any")
     if number and "none" in section:
         section.fail(_("rows 和 none 不能一起写"), "rows")
-    return RowChoice(rows.part, where, having, this_year, is_over_year, number)
+    if (top := section.text("top", "")) and _column(section, "top", schema, top).type == "string":
+        section.fail(_("没有「{key}」这一列数字").format(key=top), "top")
+    return RowChoice(rows.part, where, having, this_year, is_over_year, number, top)
 
 
 def _can_hold(column: Field, word: str) -> bool:

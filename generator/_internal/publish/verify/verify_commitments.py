@@ -9,6 +9,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from decimal import Decimal
 from html import unescape
 
 from generator._internal.messages import use_language
@@ -25,6 +26,7 @@ from generator._internal.site.parts.commitment_text import commitment_values
 
 Read = Callable[[str], bytes | None]
 _PAGE = "/index.html"
+_TOTAL = re.compile(r'<p class="big">[^<\d-]*(-?\d[\d,]*(?:\.\d+)?)')
 _TAG = re.compile(r"<[^>]*>")
 
 
@@ -94,6 +96,8 @@ def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:
 
 
 def _page_states(page: str, commitment: ListCommitment) -> bool:
+    if any(Decimal(one.replace(",", "")) not in commitment.totals.values() for one in _TOTAL.findall(page)):
+        return False
     # Drop the tags: text that must not wrap has an element of its own in the middle of a sentence.
     text = unescape(_TAG.sub("", page))
     return all(any(words in text for words in spellings) for spellings in commitment_values(commitment))

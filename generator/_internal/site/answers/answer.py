@@ -58,6 +58,8 @@ class Answer(NamedTuple):
     details: tuple[str, ...] = ()
     # Why a year is not compared with the one before; search tells it to whoever asks for that.
     uncompared: str = ""
+    # What a card prints of the sentence; None for all of it, and for nothing beside a main figure.
+    brief: str | None = None
     # Always empty; counties' templates may name them.
     shares: str = ""
     note: str = ""

@@ -14,7 +14,6 @@ from generator._internal.site.parts.number_text import day, month_day
 from generator._internal.site.village_data import VillageData
 
 EVENTS = "events"
-_MOST_TOLD = 4
 
 
 def events_answer(
@@ -23,18 +22,13 @@ def events_answer(
     """Return ``events``, oldest first, each with its lead; those without one in ``leads`` are held back."""
     shown = [one for one in events if one.path in leads]
     newest, end = leads[shown[-1].path], shown[-1].period.end
-    first, lines, told = events[0].period.end.year, [], []
+    first, lines = events[0].period.end.year, []
     for event in shown:
-        lead, when = (
-            leads[event.path],
-            event.as_part((month_day if first == end.year else day)(event.period.end)),
-        )
+        lead = leads[event.path]
+        when = event.as_part((month_day if first == end.year else day)(event.period.end))
+        note = lead.heading or lead.sentence
         figure = number(lead.value, lead.unit).text if lead.value is not None else ""
-        lines.append(AnswerLine(f"{when} {_matter(event)}".strip(), figure, None, lead.sentence, lead.url))
-        if figure:
-            told.append(
-                _("{day}记的是{heading} {figure}").format(day=when, heading=lead.heading, figure=figure)
-            )
+        lines.append(AnswerLine(f"{when} {_matter(event)}".strip(), figure, None, note, lead.url))
     span = (_("{year}年") if first == end.year else _("{first}至{year}年")).format(first=first, year=end.year)
     sentence = _("{span}有 {count} 次记录，看不出有没有重复记的钱，所以不相加。").format(
         span=span, count=len(events)
@@ -56,9 +50,6 @@ def events_answer(
         unit=newest.unit,
         lines_title=_("每一次记录"),
         lines=tuple(lines),
-        details=tuple(
-            _("{text}。").format(text=one) for one in told if len(told) == len(shown) <= _MOST_TOLD
-        ),
     ).noting(
         (*(_("{text}。").format(text=text) for text in held), *remarks_on(village_data, shown, is_year=True))
     )

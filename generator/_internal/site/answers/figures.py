@@ -5,6 +5,7 @@ What the cells do not prove is None, and the sentence that needs it is not said.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -13,7 +14,7 @@ from typing import Any
 
 from generator._internal.checks.check_context import typed_words
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.answer_rule import EACH_ROW, RowChoice
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
@@ -60,6 +61,9 @@ class Rows:
             rows = rows._meeting(choice.having, lambda cell: cell > 0)
         if choice.this_year:
             rows = rows._meeting(choice.this_year, lambda cell: str(cell).startswith(str(year)))
+        if choice.top:
+            most = max((cell for cell in rows.cells(choice.top) if cell is not None), default=None)
+            rows = rows._meeting(choice.top, lambda cell: cell == most)
         return rows
 
     def _meeting(self, name: str, condition: Callable[[Any], bool]) -> Rows:
@@ -105,7 +109,7 @@ def change(now: Figure | None, before: Figure | None) -> Figure | None:
     return Figure(wording.format(difference=number(abs(now.value - before.value), now.unit).text))
 
 
-def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
+def figure_of(rows: Rows, name: str, operation: str, counts: str = "") -> Figure | None:
     """Return the result of an operation on a column; without one, the value that all rows share."""
     field = rows.schema.field_named(name)
     # Most figures are one cell of one row.
@@ -128,6 +132,9 @@ def figure_of(rows: Rows, name: str, operation: str) -> Figure | None:
         return None
     if operation == "persons":
         return number(len({"".join(cell.split()) for cell in filled}), _(_PERSON))
+    if operation == "tally":
+        tally, part = Counter(map(translate_term, filled)).most_common(), _("{word} {count}")
+        return Figure(_("，").join(part.format(word=word, count=number(n, counts).text) for word, n in tally))
     if operation == "range":
         if field.role == "standard" and _may_be_per_head(rows):
             return None

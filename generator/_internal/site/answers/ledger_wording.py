@@ -11,10 +11,10 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO, known_sum
 from generator._internal.site.answers.answer import Answer, AnswerLine
-from generator._internal.site.answers.declared.declared_answers import shares_sentence
+from generator._internal.site.answers.declared.declared_answers import shares_of
 from generator._internal.site.answers.figures import unrounded
 from generator._internal.site.answers.ledger_payments import Payment, decision_on, payments_of, standing
-from generator._internal.site.answers.time_spans import months_of, months_text
+from generator._internal.site.answers.time_spans import dated, months_of, months_text
 from generator._internal.site.ledger_summary import SIDES
 from generator._internal.site.parts.number_text import YUAN, in_unit
 from generator._internal.site.village_data import VillageData
@@ -135,7 +135,7 @@ class LedgerWording:
             base.item,
             name,
             (question, *asked),
-            _("{span}，{text}").format(span=base.span, text=text),
+            dated(text, base.span),
             *(base.span, base.start, base.end, base.source, base.url),
             heading if value is not None else "",
             value,
@@ -188,9 +188,5 @@ class LedgerWording:
 
 
 def with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:
-    parts = [(entity, yuan(value)) for entity, value in shares.items() if value]
-    if len(parts) < 2:
-        return answer
-    return answer._replace(
-        details=(*answer.details, shares_sentence(yuan(sum(shares.values(), ZERO)), parts))
-    )
+    parts = {entity: yuan(value) for entity, value in shares.items() if value}
+    return answer._replace(details=(*answer.details, *shares_of(answer.heading, parts)))

@@ -7,15 +7,11 @@ from generator._internal.site.answers.plain_answers import CLOSED, ROWS
 from generator._internal.site.village_data import VillageData
 
 
-def card_of(answer: Answer | None, *above: str) -> Answer | None:
-    """Return ``answer`` as a page's card, without a question that stands ``above`` it.
-
-    A number of rows answers no question, and gets no card. A closed list's totals need no question.
-    """
+def card_of(answer: Answer | None) -> Answer | None:
+    """Return ``answer`` as a page's card: a number of rows gets none, a closed list's totals no question."""
     if answer is None or answer.name.partition("@")[0] == ROWS:
         return None
-    is_repeated = not answer.heading and not answer.lines and answer.asked[0] in above
-    return answer._replace(asked=()) if is_repeated or answer.name == CLOSED else answer
+    return answer._replace(asked=()) if answer.name == CLOSED else answer
 
 
 def description_of(village_data: VillageData, answer: Answer | None, default: str) -> str:

@@ -15,7 +15,7 @@ from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.remarks.caveats import remarks_on
-from generator._internal.site.answers.time_spans import part_span, source_of
+from generator._internal.site.answers.time_spans import dated, part_span, source_of
 from generator._internal.site.parts.commitment_text import TIMES_COUNTED
 from generator._internal.site.parts.number_text import amount, exact_amount, in_unit
 from generator._internal.site.public_table import Totals
@@ -62,12 +62,6 @@ def closed_remarks(resource: Resource) -> tuple[str, ...]:
     return tuple(translate_term(rule.closed) for rule in rules if rule.closed)
 
 
-def dated_sentence(resource: Resource, text: str) -> str:
-    """Return ``text`` opened by the time that the record speaks of."""
-    opening = _("据{span}记录，{text}") if resource.item.period_kind is None else _("{span}，{text}")
-    return opening.format(span=part_span(resource.period.title, resource), text=text)
-
-
 def nil_answer(village_data: VillageData, obligation: Obligation) -> Answer:
     """Return that the register declares nothing to report for a period."""
     item, period = obligation.item, obligation.period
@@ -90,11 +84,11 @@ def _lead_questions(item: DisclosureItem, title: str) -> tuple[str, ...]:
 def _answer(
     village_data: VillageData, resource: Resource, name: str, asked: tuple[str, ...], text: str
 ) -> Answer:
-    period = resource.period
+    item, period = resource.item, resource.period
     span = part_span(period.title, resource)
-    sentence, source = dated_sentence(resource, text), source_of(village_data, resource)
-    url = village_data.resource_url(resource)
-    return Answer(resource.item.name, name, asked, sentence, span, period.start, period.end, source, url)
+    sentence = dated(text, span, is_recorded=item.period_kind is None)
+    source, url = source_of(village_data, resource), village_data.resource_url(resource)
+    return Answer(item.name, name, asked, sentence, span, period.start, period.end, source, url, brief=text)
 
 
 def totals_sentence(resource: Resource, totals: Totals) -> str:

@@ -27,6 +27,11 @@ def bill_url(village_data: VillageData, ledger: str, year: int) -> str:
     return f"{village_data.url}year/" + ("" if is_newest else f"{year}/")
 
 
+def dated(text: str, span: str, *, is_recorded: bool = False) -> str:
+    """Return ``text`` opened by its time, or by the time at which it ``is_recorded``."""
+    return (_("据{span}记录，{text}") if is_recorded else _("{span}，{text}")).format(span=span, text=text)
+
+
 def months_of(periods: Iterable[Period]) -> set[int]:
     """Return the numbers of the months that periods of one year cover."""
     return {month for period in periods for month in range(period.start.month, period.end.month + 1)}
@@ -97,17 +102,20 @@ def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> I
 
 
 def year_gaps(
+    village_data: VillageData,
     counted: Sequence[Resource],
     held: Sequence[Resource],
     stated: Iterable[Period] = (),
-    nil: Iterable[int] = (),
 ) -> Iterator[str]:
-    """Yield a remark on the tables that are ``held`` back, and on months that have none or only sums."""
+    """Yield a remark on the tables that are ``held`` back, and on owed months that have none or only sums."""
+    last, nil = counted[-1].period, nil_months(village_data, counted[-1])
+    earlier = (Period.holding(date(last.end.year, month, 1), last.kind) for month in range(1, last.end.month))
+    owed = months_of(one for one in earlier if one.start >= village_data.first_day)
     if held:
         yield _("{title}待更正，未计入。").format(title=_("、").join(one.title for one in held))
     known = months_of(resource.period for resource in (*counted, *held)).union(nil)
     summed = months_of(stated) - known
-    if missing := set(range(1, counted[-1].period.end.month)) - known - summed:
+    if missing := owed - known - summed:
         yield _("{months}缺表，未计入。").format(months=months_text(missing))
     if summed:
         yield _("{months}只有汇总表，未计入。").format(months=months_text(summed))

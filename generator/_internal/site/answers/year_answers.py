@@ -24,15 +24,15 @@ from generator._internal.site.answers.remarks.caveats import can_compare, entiti
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
+    dated,
     months_of,
     months_text,
-    nil_months,
     unfinished_gaps,
     year_gaps,
     year_span,
 )
 from generator._internal.site.ledger_summary import EntityTotals, LedgerSummary
-from generator._internal.site.parts.number_text import YUAN, join_sentences
+from generator._internal.site.parts.number_text import YUAN, day, join_sentences
 from generator._internal.site.village_data import VillageData
 
 _MOST_LINES = 12
@@ -65,7 +65,7 @@ def year_remarks(
     doubts = (*unfinished_gaps(village_data, counted), *remarks_on(village_data, counted, is_year=True))
     stated, _held = ledgers_of_year(village_data, STATEMENTS, counted[-1].period.end.year)
     summed = (one.period for one in stated if village_data.is_whole(one))
-    gaps = list(year_gaps(counted, held, summed, nil_months(village_data, counted[-1])))
+    gaps = list(year_gaps(village_data, counted, held, summed))
     return [*gaps[: bool(held)], *doubts, *gaps[bool(held) :]]
 
 
@@ -100,9 +100,7 @@ def entity_sentence(year: int, account: EntityTotals, summaries: Sequence[Ledger
     span = _("{name}（{unit}）").format(
         name=_("{year}年{months}").format(year=year, months=months), unit=translate_term(account.entity)
     )
-    return _("{span}，{text}").format(
-        span=span, text=_("收入 {income}，支出 {expense}。").format(income=income, expense=expense)
-    )
+    return dated(_("收入 {income}，支出 {expense}。").format(income=income, expense=expense), span)
 
 
 def ledgers_of_year(village_data: VillageData, item: str, year: int) -> tuple[list[Resource], list[Resource]]:
@@ -114,29 +112,21 @@ def ledgers_of_year(village_data: VillageData, item: str, year: int) -> tuple[li
     return counted, [resource for resource in resources if resource.is_held_back]
 
 
-def _same_months(books: Ledgers, item: str) -> list[Resource]:
-    """Return the published ledgers of the year before, as far as ``books`` have their months."""
-    counted, _held = ledgers_of_year(books.village, item, books.resources[-1].period.end.year - 1)
-    months = months_of(resource.period for resource in books.resources)
-    return [resource for resource in counted if months_of([resource.period]) <= months]
-
-
 def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[str, str]:
     """Return the comparison with the same months of the year before, or a remark on why there is none."""
     year = books.resources[-1].period.end.year - 1
     counted, held = ledgers_of_year(books.village, item, year)
     months = months_of(resource.period for resource in books.resources)
-    same = _same_months(books, item)
+    same = [resource for resource in counted if months_of([resource.period]) <= months]
     has_all = months_of(one.period for one in same) == months and not months & months_of(
         r.period for r in held
     )
     if not has_all:
-        remark = _("没有{year}年同样几个月的完整的账，不作比较。").format(year=year)
+        remark = no_year_before(books.village, books.resources[0].period)
         # What last year's books do have is told, unless it would need remarks of its own.
         if held or not counted or remarks_on(books.village, counted):
             return "", remark
-        span = year_span(books.village, counted)
-        flows = _("{span}，{text}").format(span=span, text=Ledgers(books.village, counted).flows())
+        flows = dated(Ledgers(books.village, counted).flows(), year_span(books.village, counted))
         return "", join_sentences(remark, flows)
     if not is_whole:
         return "", ""
@@ -154,6 +144,13 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
         )
         phrases[side] = wording.format(difference=yuan(abs(difference)))
     return _("和{year}年同期比，收入{income}，支出{expense}。").format(year=year, **phrases), ""
+
+
+def no_year_before(village_data: VillageData, first: Period) -> str:
+    """Return why the year that begins with the period ``first`` has nothing to be compared with."""
+    if date(first.start.year - 1, first.start.month, 1) < village_data.first_day:
+        return _("从{day}起公开，还没有上一年同期的账可比。").format(day=day(village_data.first_day))
+    return _("{year}年同期没有完整的账，不能比。").format(year=first.start.year - 1)
 
 
 def not_compared(now: Sequence[Resource], before: Sequence[Resource]) -> str:

@@ -9,7 +9,7 @@ from html import unescape
 from itertools import compress
 
 from generator._internal.checks.arithmetic.balances import RunningBalance
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.item import EntitlementRule, Field, TableSchema
 from generator._internal.model.resource import Resource
 from generator._internal.model.site import Page
@@ -160,6 +160,8 @@ def _is_unindexed(field: Field, schema: TableSchema) -> bool:
 
 def _cells(field: Field, table: Table, transfers: Sequence[bool]) -> Sequence[str]:
     texts = table.texts[field.name]
+    if field.role == "entity":
+        return list(map(translate_term, texts))
     if not field.is_numeric:
         return [_labelled(field, text) for text in texts] if _needs_heading(field) else texts
     unit = f" {field.unit}" if field.unit == YUAN else ""

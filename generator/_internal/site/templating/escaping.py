@@ -11,7 +11,7 @@ from markupsafe import Markup, escape
 # Values of these types never need escaping.
 _SAFE_TYPES = (int, date)
 # A figure with its unit (12.3 万元), a date or a part of one (2026年3月5日).
-_UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处]"
+_UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处件项家块]"
 _DATE = r"(?<!\d)(?:\d{4}年)?\d\d?月(?:\d\d?日)?"
 _FIGURE_OR_DATE = re.compile(rf"{_DATE}|(?<![\w.,-])-?\d[\d,.]* (?:{_UNIT})")
 _ROW = re.compile(rf"((?:\d[\d,.]* )?[^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,3}}|{_DATE}(?=。))([，。])")

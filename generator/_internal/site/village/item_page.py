@@ -159,7 +159,7 @@ def item_view(village_data: VillageData, item: DisclosureItem, *, is_stock: bool
         basis=tuple((named, translate_term(summary)) for summary, named in cited.items()),
         dictionary_url=f"dictionary/{item.name}/",
         asking=item_asking(village_data, item),
-        answer=card_of(item_lead(village_data, item.name), translate_term(item.question)),
+        answer=card_of(item_lead(village_data, item.name)),
         things=item_things(village_data, item.name),
         history=history,
         team=current_card(village_data, item.name),

@@ -16,7 +16,7 @@ from generator._internal.site.answers.answer_rows import has_doubtful_total
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.entitlement.calculator import calculator_script
 from generator._internal.site.parts.number_text import YUAN, day_beside, exact_amount, in_unit
-from generator._internal.site.public_table import totals_of_closed
+from generator._internal.site.public_table import Totals, totals_of_closed
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.period.expired_list import until_notice
 from generator._internal.site.village_data import VillageData
@@ -36,11 +36,11 @@ class PaymentsView(NamedTuple):
     figures: tuple[tuple[str, str, str], ...]
     rows: str
     total: str
-    last_day: str
-    subtotals: tuple[tuple[str, str, str], ...]
-    notice: Markup
-    standards_url: str
-    script: str
+    last_day: str = ""
+    subtotals: tuple[tuple[str, str, str], ...] = ()
+    notice: Markup = Markup()
+    standards_url: str = ""
+    script: str = ""
 
     @property
     def objection(self) -> str:
@@ -61,7 +61,7 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
     return PaymentsView(
         scheme=resource.subject,
         year=resource.period.start.year,
-        figures=kinds or tuple(_rate_figures(table)),
+        figures=kinds or tuple(_rate_figures(_rates(table))),
         rows=_count(len(table)),
         total=total,
         last_day=_last_day(village_data, resource),
@@ -70,6 +70,14 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         standards_url=f"{county}entitlement/" if county and not kinds else "",
         script=calculator_script().path,
     )
+
+
+def closed_view(resource: Resource, totals: Totals) -> PaymentsView | None:
+    """Return the head of a list of payments of which only the ``totals`` are public."""
+    rates = {measure: [rate] for measure, rate in totals.standard.items()}
+    figures, total = tuple(_rate_figures(rates)), list_total(resource)
+    view = PaymentsView(resource.subject, resource.period.start.year, figures, _count(totals.rows), total)
+    return view if total and (not rates or _has_rate_in_yuan(resource.table)) else None
 
 
 def list_total(resource: Resource) -> str:
@@ -160,11 +168,15 @@ def _rates(table: Table) -> dict[str, list[Decimal]]:
         if not isinstance(rate, Decimal) or not measure or isinstance(quantity, str):
             return {}
         rates.setdefault(measure, []).append(rate)
-    return rates if any(one.role == "standard" and one.unit == YUAN for one in table.schema.fields) else {}
+    return rates if _has_rate_in_yuan(table) else {}
 
 
-def _rate_figures(table: Table) -> Iterator[tuple[str, str, str]]:
-    for measure, paid in _rates(table).items():
+def _has_rate_in_yuan(table: Table) -> bool:
+    return any(one.role == "standard" and one.unit == YUAN for one in table.schema.fields)
+
+
+def _rate_figures(rates: Mapping[str, list[Decimal]]) -> Iterator[tuple[str, str, str]]:
+    for measure, paid in rates.items():
         unit, steps = f"{translate_term(YUAN)}/{translate_term(measure)}", sorted(set(paid))
         if len(steps) > _MOST_RATES:
             yield _("标准"), f"{_number(steps[0])}–{_number(steps[-1])}", unit

@@ -176,11 +176,8 @@ def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     if paid is None or not agreed:
         return "", None
     names = [translate_term(name) for name in (rule.done, whole)]
-    unit = entry.table.schema.field_named(rule.done).unit
     percent = f"{(Decimal(paid) * 100 / agreed).quantize(Decimal('0.1'), ROUND_HALF_UP):f}".removesuffix(".0")
-    sentence = _("{done} {sum}，是{whole}的 {percent}%").format(
-        done=names[0], sum=in_unit(plain_amount(paid), unit), whole=names[1], percent=percent
-    )
+    sentence = _("{done}占{whole}的 {percent}%").format(done=names[0], whole=names[1], percent=percent)
     # Two bars of one length show nothing.
     return sentence, None if paid == agreed else bar_chart("", [(names[1], agreed), (names[0], paid)])
 

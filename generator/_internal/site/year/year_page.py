@@ -17,9 +17,9 @@ from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import largest_unsorted
 from generator._internal.site.answers.ledger_wording import yuan
 from generator._internal.site.answers.remarks.caveats import can_compare, is_complete
-from generator._internal.site.answers.time_spans import DEBTS, begun, months_of, months_text
+from generator._internal.site.answers.time_spans import DEBTS, begun, dated, months_of, months_text
 from generator._internal.site.answers.village_answers import period_lead, year_answers
-from generator._internal.site.answers.year_answers import not_compared
+from generator._internal.site.answers.year_answers import no_year_before, not_compared
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, by_period, is_classified
 from generator._internal.site.parts.links import ListLink
@@ -157,19 +157,21 @@ def year_view(
     if not year.summaries:
         return YearView(title, span, remarks, "", links)
     is_over = village_data.is_past(date(year.year, 12, 31))
+    is_whole = is_over and len(months_of(one.resource.period for one in year.summaries)) == 12
     source = _("{span}的「{item}」。").format(span=span, item=item_title) + _source_note(year)
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
     lead = _lead(village_data, year, span, item_title)
     last_year = against_last_year(village_data, year, years)
-    lead = lead.noting(remarks)
+    span = span if is_whole else _("{span}，未满一年").format(span=span)
+    lead = lead.noting(remarks)._replace(span=span)
     return YearView(
         title=title,
-        span=span if is_over else _("{span}，未满一年").format(span=span),
+        span=span,
         remarks=lead.remarks,
         source=source + _("收支按账上记的类别算。") + _("以万计的数是四舍五入的。"),
         links=links,
-        answer=lead._replace(lines=()),
+        answer=lead._replace(lines=(), brief=_("一共收入 {amount}。").format(amount=yuan(year.income))),
         sides=side_rows(year.summaries[-1], year.income, year.expense),
         equation=equation_of(village_data, year.summaries),
         parts=entity_parts(year.summaries),
@@ -197,7 +199,7 @@ def _lead(village_data: VillageData, year: LedgerYear, span: str, item_title: st
         item=year.item,
         name="year",
         asked=(),
-        sentence=_("{span}，{text}").format(span=span, text=text),
+        sentence=dated(text, span),
         span=span,
         start=year.summaries[0].resource.period.start,
         end=year.summaries[-1].resource.period.end,
@@ -312,7 +314,7 @@ def against_last_year(village_data: VillageData, year: LedgerYear, years: Sequen
     before = next((other for other in years if other.year == year.year - 1), None)
     common = _whole_periods(village_data, year) & _whole_periods(village_data, before) if before else set()
     if before is None or not common:
-        finding = _("{year}年同期没有完整的账，不能比。").format(year=year.year - 1)
+        finding = no_year_before(village_data, year.summaries[0].resource.period)
         return LastYear((finding,), links=_bill_line(village_data, before))
     sound = {one for one in common if can_compare(village_data, _files(year, {one}), _files(before, {one}))}
     if not sound:
@@ -385,7 +387,7 @@ def _debts(village_data: VillageData, year: LedgerYear, *, is_newest: bool) -> t
     """Return the answer of the year's last published table of debts; the newest year may take any."""
     resources = [r for r in village_data.items.get(DEBTS, ()) if is_newest or r.period.end.year == year.year]
     if not resources:
-        return None, _("这一年的债权债务表还没有公开。")
+        return None, _("这一年的债权债务表还没有公开。") if year.year >= village_data.first_day.year else ""
     published = begun(village_data, [one for one in resources if one.path in village_data.tables])
     if not published:
         remark = _("{title}待更正，更正前不公布数字").format(title=resources[-1].title)

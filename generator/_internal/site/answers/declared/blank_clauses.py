@@ -1,4 +1,4 @@
-"""Keeps one blank or differing cell from silencing its sentence."""
+"""Takes a sentence by its clauses: one blank cell does not silence it, and a card repeats none."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from generator._internal.model.answer_rule import pieces_of
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.remainders import due_columns
 
-_BETWEEN_CLAUSES = re.compile(r"(，|, |[。.]$)")
+_BETWEEN_CLAUSES = re.compile(r"(，|, | and (?=\{)|[。.]$)")
 
 
 def differing_columns(wording: str, rows: Rows) -> list[str]:
@@ -18,6 +18,17 @@ def differing_columns(wording: str, rows: Rows) -> list[str]:
         return []
     told = {name for _words, name, form in pieces_of(wording) if not form}
     return [one.name for one in rows.schema.fields if one.name in told and len(set(rows.cells(one.name))) > 1]
+
+
+def beside_figure(wording: str, figure: str, heading: str) -> str:
+    """Return ``wording`` without the clause on ``figure``, unless that names more than ``heading`` does."""
+    headed = {None, *(name for _words, name, _form in pieces_of(heading + figure))}
+    clauses = [
+        clause
+        for clause in filter(None, _BETWEEN_CLAUSES.split(wording)[::2])
+        if figure not in clause or any(name not in headed for _words, name, _form in pieces_of(clause))
+    ]
+    return _("{text}。").format(text=_("，").join(clauses)) if clauses else ""
 
 
 def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:

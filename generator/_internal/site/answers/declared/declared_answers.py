@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any
 
 from generator._internal.messages import _, translate_term
@@ -14,10 +14,12 @@ from generator._internal.model.answer_rule import (
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.declared.answer_lines import AnswerLines
+from generator._internal.site.answers.declared.blank_clauses import beside_figure
 from generator._internal.site.answers.declared.fewer_rows import unsaid_conditions, with_conditions
 from generator._internal.site.answers.declared.general_names import is_general
 from generator._internal.site.answers.declared.rule_figures import ROW, RuleFigures
 from generator._internal.site.answers.declared.rule_sentences import RuleSentences
+from generator._internal.site.answers.declared.yearly_rates import as_far_as_paid
 from generator._internal.site.answers.documents import change_remarks
 from generator._internal.site.answers.figures import Figure, Rows, figure_of, number
 from generator._internal.site.answers.group_rates import as_average
@@ -73,17 +75,23 @@ class DeclaredAnswer:
         sentence = self._sentences.said(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
             return None
-        told = list(self._details(rows))
-        details = [text for text, _has_figure in told]
+        told, wording = list(self._details(rows)), translate_term(first.say)
+        details = [text for text, _wording in told]
         # A further sentence keeps a blank figure from silencing the first; a known figure belongs in it.
-        if rule.figure not in first.say and (text := next((text for text, has in told if has), "")):
-            details.remove(text)
-            sentence = _("{first}，{second}").format(first=sentence.rstrip("。."), second=text)
+        if rule.figure not in first.say and (found := next((one for one in told if one[1]), None)):
+            details.remove(found[0])
+            sentence = _("{first}，{second}").format(first=sentence.rstrip("。."), second=found[0])
+            wording = _("，").join((wording.rstrip("。."), translate_term(found[1])))
         figure = self._main_figure(rows) if rule.figure and rows.rows else None
-        details += self._shares(rows, figure) if figure else ()
         heading = self._figures.filled(translate_term(rule.heading), rows, first.rows) if figure else None
         if heading and rule.figure == f"{{{self._figures.average}}}":
             heading = as_average(heading)
+        # A figure that needs a word of caution keeps its sentence.
+        if figure and heading and figure.value is not None and figure == number(figure.value, figure.unit):
+            wording = as_far_as_paid(self._figures, wording, rows, first.rows)
+            brief = self._figures.filled(beside_figure(wording, rule.figure, rule.heading), rows, first.rows)
+        else:
+            brief = self._sentences.brief if wording == translate_term(first.say) else None
         lines = tuple(self._lines.lines(rule.lines)) if rule.lines is not None else ()
         question = self._figures.filled(translate_term(rule.question), rows, first.rows)
         if question and self._sounds_general(rule.question, rows):
@@ -116,11 +124,12 @@ class DeclaredAnswer:
             lines=lines,
             is_outgoing=rule.lines is not None and rule.lines.is_outgoing,
             may_name_persons=rule.lines is not None and self._lines.may_name_persons(rule.lines),
-            details=tuple(details),
+            details=(*(self._shares(rows, heading) if heading else ()), *details),
+            brief=sentence if brief is None else brief,
         ).noting(self._remarks(rows, "".join((sentence, *details))))
 
-    def _details(self, rows: Rows) -> Iterator[tuple[str, bool]]:
-        """Yield the further sentences, and whether each has the main figure of the first one's ``rows``."""
+    def _details(self, rows: Rows) -> Iterator[tuple[str, str]]:
+        """Yield the further sentences, each with its wording if it has the main figure of ``rows``."""
         rule, first = self._rule, self._rule.sentences[0]
         for further in rule.sentences[1:]:
             own = self._figures.chosen(self._resource, further.rows)
@@ -129,12 +138,12 @@ class DeclaredAnswer:
             if 0 < len(own.rows) < len(rows.rows) and (columns := unsaid_conditions(first.rows, further)):
                 count = self._figures.figure(own, further.rows, COUNT, "") or number(len(own.rows), _(ROW))
                 text = with_conditions(text, further.rows, columns, count.text)
-            yield text, rule.figure in further.say and further.rows == first.rows
+            yield text, further.say if rule.figure in further.say and further.rows == first.rows else ""
         if rule.each:
             phrases = (*due_phrases(self._village, self._figures.tables, rows), self._figures.own_note(rows))
-            yield from ((_("{text}。").format(text=text), False) for text in phrases if text)
+            yield from ((_("{text}。").format(text=text), "") for text in phrases if text)
         if rule.remark:
-            yield translate_term(rule.remark), False
+            yield translate_term(rule.remark), ""
 
     def _remarks(self, rows: Rows, said: str) -> Iterator[str]:
         """Yield why the answer is replaced or incomplete, the weightiest reason first."""
@@ -182,18 +191,16 @@ class DeclaredAnswer:
         _words, name, operation = pieces_of(self._rule.figure)[0]
         return self._figures.figure(rows, self._rule.sentences[0].rows, name or "", operation)
 
-    def _shares(self, rows: Rows, figure: Figure) -> Iterator[str]:
+    def _shares(self, rows: Rows, heading: str) -> Iterator[str]:
         """Yield what each of several accounting entities has of the main figure."""
         _words, name, operation = pieces_of(self._rule.figure)[0]
         entity = rows.schema.name_of("entity")
         if operation == "sum" and entity and "enum" in rows.schema.field_named(entity).constraints:
             shares = {key: figure_of(own, name or "", operation) for key, own in rows.grouped(entity).items()}
-            parts = [(key, share.text) for key, share in shares.items() if key and share and share.value]
-            if len(parts) > 1:
-                yield shares_sentence(figure.text, parts)
+            yield from shares_of(heading, {key: one.text for key, one in shares.items() if one and one.value})
 
 
-def shares_sentence(total: str, parts: Sequence[tuple[str, str]]) -> str:
-    """Return what each accounting entity has of a sum; ``parts`` are its name and its figure."""
-    shares = (f"{translate_term(entity)} {figure}" for entity, figure in parts)
-    return _("{total}里，{parts}。").format(total=total, parts=_("，").join(shares))
+def shares_of(heading: str, parts: Mapping[str, str]) -> Iterator[str]:
+    """Yield what each of several accounting entities has of the sum under ``heading``."""
+    if len(shares := [f"{translate_term(entity)} {part}" for entity, part in parts.items() if entity]) > 1:
+        yield _("{heading}：{parts}。").format(heading=heading, parts=_("，").join(shares))

@@ -130,7 +130,7 @@ class RuleFigures:
                 return None
             total = known_sum(getattr(account, operation) for account in summary.accounts)
             return None if total is None else number(total, summary.unit)
-        return figure_of(rows, name, operation)
+        return figure_of(rows, name, operation, self.rule.counts or _(ROW))
 
     def phrases(self, sentences: Sequence[Sentence], rows: Rows) -> list[str]:
         """Return those of ``sentences`` that can be said of ``rows``."""
@@ -148,7 +148,7 @@ class RuleFigures:
 
     def _counts_persons(self, rows: Rows, name: str, operation: str) -> bool:
         """Return whether a figure is true only if each row is another person or household."""
-        if name == COUNT:
+        if name == COUNT or operation == "tally":
             return self.rule.counts in COUNTED_UNITS
         field = rows.schema.field_named(name)
         return operation in ("sum", "range") and (field.unit in COUNTED_UNITS or field.role == "standard")
@@ -166,22 +166,15 @@ class RuleFigures:
 
     def _period_span(self) -> str:
         resource, village, time = self.resource, self.village, self.rule.time
-        period = resource.period
+        period, is_recorded = resource.period, time in ("record", "to_date")
         span = qualified(record_name(resource), lapse_of(village, resource))
-        if (
-            time in ("record", "to_date")
-            and resource.item.period_kind
-            and is_running(resource.item, self.rule)
-        ):
+        if is_recorded and resource.item.period_kind and is_running(resource.item, self.rule):
             last_day = max(village.once(table_day, one) for one in self.tables)
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
         if time == "end" and village.is_whole(resource):
             span = _("截至{day}").format(day=day(period.end))
-        elif time == "to_date":
-            # A row's figures run from its start, but a table need not list all that there ever was.
-            span = _("据{span}记录").format(span=span)
-        elif time != "record" and village.has_come(period.start) and not village.is_whole(resource):
+        elif not is_recorded and village.has_come(period.start) and not village.is_whole(resource):
             last = village.covered_until(resource) if "in_period" in resource.item.check_names else None
             is_dated = last is not None and period.start <= last and village.has_come(last)
             wording = _("{period}（截至{day}）") if is_dated else _("{period}（未满一期）")

@@ -20,19 +20,19 @@ from generator._internal.site.answers.declared.yearly_rates import as_far_as_pai
 from generator._internal.site.answers.figures import Rows
 from generator._internal.site.answers.other_units import not_in_money, split_by_unit, sums_by_unit
 from generator._internal.site.answers.remarks.caveats import is_complete, remarks_on
-from generator._internal.site.answers.time_spans import is_part, year_gaps
+from generator._internal.site.answers.time_spans import dated, is_part, year_gaps
 from generator._internal.site.parts.number_text import join_sentences
 
 _MOST_TOLD = 6
 
 
 class RuleSentences:
-    """Says the sentences of one rule in turn."""
+    """Says the sentences of one rule in turn; ``brief`` is the first without its time."""
 
     def __init__(self, figures: RuleFigures) -> None:
         self._figures = figures
         self._village, self._resource, self._rule = figures.village, figures.resource, figures.rule
-        self._is_about_year = False
+        self._is_about_year, self.brief = False, ""
 
     def said(self, sentence: Sentence, rows: Rows, *, is_first: bool = False) -> str | None:
         """Return a sentence, with its span of time unless the one before it has said that."""
@@ -50,8 +50,9 @@ class RuleSentences:
             return None  # one row has no range
         # That there is none cannot be said while a blank cell may hide one.
         if is_first and sentence.none and rows.unsure and not rows.rows:
-            doubt = reduce(join_sentences, self._blank_cells(rows, choice), _("表中信息不全，无法确定。"))
-            return self._with_span(doubt, choice)
+            doubt = _("表中信息不全，无法确定。")
+            self.brief = reduce(join_sentences, self._blank_cells(rows, choice), doubt)
+            return self._with_span(self.brief, choice)
         wording = translate_term(sentence.say if rows.rows else "" if rows.unsure else sentence.none)
         tables = self._figures.rows.year(self._resource) if choice.is_over_year else self._figures.tables
         if wording and not rows.rows and not is_complete(self._village, tables):
@@ -72,6 +73,8 @@ class RuleSentences:
             text = fill(wording, rows, choice) if wording else None
         if text is None:
             return None
+        if is_first:
+            self.brief = text
         if rows.unsure and any(name == COUNT or form for _words, name, form in pieces_of(wording)):
             for name, count in rows.unsure:
                 if is_first:
@@ -99,8 +102,10 @@ class RuleSentences:
         span, period = self._figures.span_of(choice), self._resource.period
         # The day of a record need not be that of its events, or the last that its figures cover.
         is_dated = period.kind == "day" or span != period.title
-        is_record = self._rule.time == "record" and not choice.is_over_year and is_dated
-        return (_("据{span}记录，{text}") if is_record else _("{span}，{text}")).format(span=span, text=text)
+        is_record = self._rule.time == "to_date" or (self._rule.time == "record" and is_dated)
+        if period.kind == "day" and span in text:
+            return text
+        return dated(text, span, is_recorded=is_record and not choice.is_over_year)
 
     def _blank_cells(self, rows: Rows, choice: RowChoice) -> Iterator[str]:
         """Yield which rows could not be chosen; only things, such as contracts, are named."""
@@ -155,9 +160,9 @@ class RuleSentences:
             return _("「{column}」各行写的不一样，请看原表。").format(column=column)
         blank = _("{note}。").format(note=_("「{column}」没有写").format(column=column))
         texts = (
-            _("{span}，{text}").format(
-                span=_("、").join(dict.fromkeys(filter(None, own_names))),
-                text=self._figures.filled(wording, own, choice) or blank,
+            dated(
+                self._figures.filled(wording, own, choice) or blank,
+                _("、").join(dict.fromkeys(filter(None, own_names))),
             )
             for own_names, own in zip(names, groups.values(), strict=True)
         )
@@ -175,7 +180,7 @@ class RuleSentences:
         )
         # A further sentence has its months in its span; a note on them would seem to concern the first.
         if is_first:
-            yield from year_gaps(counted, [one for one in all_tables if one.is_held_back])
+            yield from year_gaps(self._village, counted, [one for one in all_tables if one.is_held_back])
         if not self._rule.each:
             yield from remarks_on(self._village, counted, is_year=True)
         paths = {one.path for one in counted}

@@ -59,7 +59,7 @@ def remarks_on(
     # A document says whose it is in its span, as does one of several files.
     tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
     if entities_of([file for one in tables for file in files_of(village_data, one)]) == {GROUP_ENTITY}:
-        remarks.append(_("这里只有组级集体的记录，没有村一级的。"))
+        remarks.append(_("这里只有小组的记录，没有村一级的。"))
     return remarks
 
 

@@ -10,7 +10,7 @@ from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.plain_answers import totals_sentence
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.number_text import day, day_beside
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 
@@ -37,7 +37,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = _("这个网站不是按今天的日期生成的，姓名不显示。")
     else:
         reason = over_sentence(obligation.display.start, obligation.display.end)
-    return (totals_sentence(resource, totals), lookup_sentence(), reason)
+    return (totals_sentence(resource, totals), reason, lookup_sentence())
 
 
 def lookup_sentence() -> str:
@@ -74,4 +74,4 @@ def until_notice(village_data: VillageData, resource: Resource) -> Markup:
 
 def over_sentence(start: date, end: date) -> str:
     """Return why the names of a list displayed from ``start`` to ``end`` are not shown any more."""
-    return _("公示期已满（{start}至{end}），名单不再显示。").format(start=day(start), end=day(end))
+    return _("公示已结束（{start}至{end}）。").format(start=day(start), end=day_beside(end, start.year))

@@ -57,7 +57,7 @@ from generator._internal.site.rules.statute_view import StatuteView, statute_vie
 from generator._internal.site.village.correction_pages import CorrectionsView, period_corrections
 from generator._internal.site.village.correction_reasons import is_newest_an_update, newest_reason
 from generator._internal.site.village.home_page import dissolved_village_notice, resource_title
-from generator._internal.site.village.payment_lists import PaymentsView, payments_view
+from generator._internal.site.village.payment_lists import PaymentsView, closed_view, payments_view
 from generator._internal.site.village.period.article_jumps import articles_of, is_rule_book, jumps_to
 from generator._internal.site.village.period.election_result import ElectionRound, rounds_of
 from generator._internal.site.village.period.expired_list import closed_sentences, until_notice
@@ -173,6 +173,7 @@ class PeriodView:
     is_updated: bool = False
     bill: MonthBill | None = None
     payments: PaymentsView | None = None
+    closed_payments: PaymentsView | None = None
     calculator: CalculatorView | None = None
     guides: tuple[GuideView, ...] = ()
     answer: Answer | None = None
@@ -251,7 +252,7 @@ def period_view(
         held=held_back_notice(village_data, resource) if resource.is_held_back else None,
         equations=() if is_bill_only else tuple(_equations(village_data, summary, resource)),
         sentences=_sentences(village_data, resource),
-        answer=card_of(_lead(village_data, resource), title, subtitle),
+        answer=card_of(_lead(village_data, resource)),
         corrections=tuple(newest_reason(village_data, resource.path)),
         is_updated=is_newest_an_update(village_data, resource.path),
         notes=notes_of(resource) if has_public_table else (),
@@ -292,6 +293,7 @@ def period_view(
         followed=followed_link(village_data, resource),
         rules=statute_view(village_data, resource),
         payments=payments_view(village_data, resource),
+        closed_payments=closed_view(resource, closed) if closed else None,
         reconciled=_reconciled(village_data, resource),
         reconciled_note=_reconciled_note(village_data, resource),
         calculator=period_calculator(village_data, resource),

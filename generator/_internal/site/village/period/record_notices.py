@@ -31,13 +31,15 @@ def held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackN
     ]
     since = max(days, default=version.day if version else None)
     return HeldBackNotice(
-        version=version.commit if version else _("尚未入库的修改"),
+        version=version.commit if version else "",
         since=day(since) if since else "",
         findings=tuple(map(_held_line, resource.errors)),
     )
 
 
 def _held_line(finding: Finding) -> tuple[str, str, str]:
+    if finding.code.startswith("seal-"):
+        return "", _("名单和公示时留的底对不上，核对清楚以前不显示。"), ""
     where = []
     if finding.place.line is not None:
         where.append(_("第 {line} 行").format(line=finding.place.line))
