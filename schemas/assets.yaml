@@ -18,7 +18,7 @@ fields:
   - {name: 处置收入, type: number, unit: 元, step: "0.01", constraints: {minimum: "0"}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [编号]
-row: {title: 名称, amount: 净值, notes: [坐落], state: 使用状况}
+row: {title: 名称, outcome: 坐落, amount: 净值, facts: [原值], state: 使用状况}
 disclosure:
   category: assets
   question: 村里有哪些房子和机器，值多少，谁在用？

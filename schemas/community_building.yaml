@@ -17,7 +17,7 @@ fields:
   - {name: 参与人次, type: integer, unit: 人次, example: "640", constraints: {required: true, minimum: "0"}}
   - {name: 成果, type: string, constraints: {maxLength: 200}}
 primaryKey: [编号]
-row: {title: 项目, outcome: 成果, amount: 本年已用, facts: [参与人次]}
+row: {title: 项目, outcome: 成果, amount: 本年已用, notes: [参与人次]}
 disclosure:
   category: community
   question: 社区营造花了多少钱，办了什么，多少人参加？

@@ -26,7 +26,7 @@ fields:
   - {name: 合同类型, type: string, example: 租赁, description: 按类型核对最长的期限；分不清的不填, constraints: {enum: [租赁, 耕地承包, 草地承包, 林地承包, 其他]}}
   - {name: 备注, type: string, constraints: {maxLength: 100}}
 primaryKey: [合同号]
-row: {title: 标的, outcome: 承包方, amount: 年租金, facts: [到期日], state: 状态, done: [执行中], remaining: 欠收}
+row: {title: 标的, outcome: 承包方, amount: 年租金, facts: [到期日, 合同总额], state: 状态, done: [执行中], remaining: 欠收}
 disclosure:
   category: assets
   question: 村里的塘、地、门面包给了谁、租金多少、收齐没有？

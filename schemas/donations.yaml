@@ -15,7 +15,7 @@ fields:
   - {name: 折价, type: number, unit: 元, step: "0.01", example: "5000.00", aliases: [估值], description: 本期收到的值多少钱；上期接着列的写 0, constraints: {minimum: "0"}}
   - {name: 用在哪里, type: string, aliases: [用途, 使用去向, 使用情况], constraints: {maxLength: 100}}
 primaryKey: [编号]
-row: {title: 款物, outcome: 用在哪里, notes: [捐赠方], facts: [收到, 使用]}
+row: {title: 款物, outcome: 用在哪里, notes: [捐赠方], facts: [收到, 使用, 结存]}
 disclosure:
   category: finance
   question: 别人捐的钱和东西，用到哪里去了？

@@ -12,7 +12,7 @@ fields:
   - {name: 已完成, type: number, unit: 元, step: "0.01", aliases: [实际, 执行数], constraints: {minimum: "0"}}
   - {name: 说明, type: string, constraints: {maxLength: 100}}
 primaryKey: [行次]
-row: {title: 项目, notes: [主体, 类别], facts: [现计划, 已完成]}
+row: {title: 项目, amount: 已完成, notes: [主体, 类别], facts: [现计划]}
 disclosure:
   category: finance
   question: 今年打算收多少、花多少，做到哪一步了？

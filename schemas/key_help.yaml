@@ -13,7 +13,7 @@ fields:
   - {name: 办结日, type: date, example: "2026-05-20"}
   - {name: 状态, type: string, example: 已办结, role: stage, constraints: {required: true, enum: [已办结, 帮扶中, 核查中]}}
 primaryKey: [编号]
-row: {title: 帮扶事项, facts: [发现日, 落实日], state: 状态, unfinished: [帮扶中, 核查中], done: [已办结]}
+row: {title: 帮扶事项, notes: [发现日], facts: [落实日], state: 状态, unfinished: [帮扶中, 核查中], done: [已办结]}
 disclosure:
   category: welfare
   question: 村里发现有困难的人家后，多久帮上的？

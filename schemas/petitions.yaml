@@ -21,7 +21,7 @@ fields:
     description: 问的是哪一页、哪一条：网页「有疑问」里的问询编号，答复就会出现在那一页上
     constraints: {pattern: "[A-Za-z0-9]+(-[A-Za-z0-9]+)+", maxLength: 90}
 primaryKey: [编号]
-row: {title: 诉求, outcome: 办理情况, facts: [受理日, 答复日], state: 结果, unfinished: [办理中, 转上级办理], done: [已办结, 已答复]}
+row: {title: 诉求, outcome: 办理情况, notes: [受理日], facts: [答复日], state: 结果, unfinished: [办理中, 转上级办理], done: [已办结, 已答复]}
 disclosure:
   category: services
   question: 大家反映的事，办了没有，多久答复的？

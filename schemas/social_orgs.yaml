@@ -11,7 +11,7 @@ fields:
   - {name: 状态, type: string, example: 正常, role: stage, constraints: {required: true, enum: [正常, 注销, 撤销]}}
   - {name: 年检, type: string, example: 合格, constraints: {required: true, enum: [合格, 基本合格, 不合格, 未参加, 免检]}}
 primaryKey: [统一社会信用代码]
-row: {title: 名称, notes: [类型], facts: [年检], state: 状态, done: [正常]}
+row: {title: 名称, notes: [类型, 状态], facts: [年检]}
 disclosure:
   category: community
   question: 县里有哪些正规登记的社会组织，年检合格吗？

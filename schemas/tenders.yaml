@@ -30,7 +30,7 @@ parts:
       - {name: 结果, type: string, example: 中选, constraints: {required: true, enum: [中选, 未中选]}}
       - {name: 原因, type: string, constraints: {maxLength: 100}}
     primaryKey: [单位]
-    row: {title: 单位, outcome: 原因, amount: 报价, notes: [是否合格], state: 结果, done: [中选]}
+    row: {title: 单位, amount: 报价, notes: [是否合格], facts: [原因], state: 结果, done: [中选]}
 disclosure:
   category: projects
   question: 这个工程有几家来报价，为什么选了它？

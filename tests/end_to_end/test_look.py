@@ -92,6 +92,13 @@ def test_the_heads_of_a_long_table_stay_in_sight(page: Page, address: str, url, 
     assert top_of(table) < -100 and top_of(table.locator("thead th").first) == pytest.approx(0, abs=1)
 
 
+def test_a_search_hit_leads_to_its_row_although_unfinished_ones_come_first(page: Page, address: str):
+    page.goto(f"{address}qingshi/consultation/2026/#r1")
+
+    assert page.locator("tr.found").get_attribute("id") == "n2026-01"
+    assert "正在落实" in page.locator("table.rows tbody tr").first.inner_text()
+
+
 def test_contracts_on_a_desk_are_a_table_that_says_who_and_how_much(page: Page, address: str):
     page.set_viewport_size(DESK)
     page.goto(address + CONTRACTS)

@@ -66,7 +66,7 @@ def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
 
     assert villager.taps == 2
     card = road.inner_text()
-    for told in ("三组道路硬化", "川水建筑队", "132,000.00", "126,000.00", "100,200.00", "施工中"):
+    for told in ("三组道路硬化", "川水建筑队", "132,000元", "126,000元", "100,200元", "施工中"):
         assert told in card
 
 

@@ -56,7 +56,7 @@ def test_rows_that_readers_count_from_the_top_keep_their_order(tmp_path):
 
 @pytest.mark.parametrize("row", ["{amount: 欠付, state: 地点}", "{title: 地点, amount: 欠付}"])
 def test_without_a_title_or_with_an_empty_column_rows_are_still_named(tmp_path, row):
-    assert lines(repairs(tmp_path, row)) == [["路灯", "0.00元"], ["水管"], ["没有写"], ["水泵", "1,200.50元"]]
+    assert lines(repairs(tmp_path, row)) == [["路灯", "0元"], ["水管"], ["没有写"], ["水泵", "1,200.50元"]]
 
 
 def test_a_column_too_many_is_not_shown_and_a_title_stays_text(tmp_path):

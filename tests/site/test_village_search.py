@@ -49,10 +49,23 @@ def elements(page: Page, kind: str) -> list[str]:
         "s": page.content.split('<ol class="stages">')[1:],
     }[kind]
     if kind == "r":
-        return [text for table in piece for text in Parsed(table.split("</tbody>")[0]).texts("tr")]
+        return [text for table in piece for text in in_file_order(Parsed(table.split("</tbody>")[0]))]
     if kind == "a":
         return [Parsed(text.split("</section>")[0]).text for text in piece]
     return [text for steps in piece for text in Parsed(steps.split("</ol>")[0]).texts("li")]
+
+
+def in_file_order(body: Parsed) -> list[str]:
+    rows = [attributes for tag, attributes in body.tags if tag == "tr"]
+    numbers = [int(row.get("data-r") or position) for position, row in enumerate(rows, start=1)]
+    return [text for _number, text in sorted(zip(numbers, body.texts("tr"), strict=True))]
+
+
+def briefly(cell: str, url: str) -> str:
+    """Return a cell without what a row may leave out: closing zeros, and the page's own year."""
+    if re.fullmatch(r"-?[\d,]+\.\d+", cell):
+        return bare(cell.rstrip("0").rstrip("."))
+    return bare(cell).removeprefix(f"{url.split('/')[1][:4]}年")
 
 
 def bare(text: str) -> str:
@@ -78,7 +91,7 @@ def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: di
             # A number is told with the name of its column, which stands beside it on a phone only.
             cells = [cell.removesuffix(" 元").split(" ")[-1] for cell in line.split(CELL) if cell]
             text = bare(found[place])
-            assert [cell for cell in cells if bare(cell) not in text] == [], (url, place)
+            assert [cell for cell in cells if briefly(cell, url) not in text] == [], (url, place)
             checked += 1
 
     assert checked > 10 or name == "baiyun"  # a township office whose disclosures are texts

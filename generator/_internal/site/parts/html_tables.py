@@ -123,8 +123,10 @@ def heading(field: Field) -> str:
 def _named_columns(fields: Sequence[Field], parts: Mapping[str, str]) -> dict[str, str]:
     """Return the columns that a schema puts in the line of a row, each with its further classes."""
     shown = {field.name: parts[field.name] for field in fields if parts.get(field.name) in _PART_CLASSES}
-    # An amount stands beside the outcome, or else beside the title.
-    classes = _PART_CLASSES if "outcome" in shown.values() else _PART_CLASSES | {"amount": "much top"}
+    # An amount ends the last line; it moves up if it is alone, or if the state is there and an outcome above.
+    present = set(shown.values())
+    place = " top" if len(present) == 1 else " up" if {"outcome", "state"} <= present else ""
+    classes = _PART_CLASSES | {"amount": f"much{place}"}
     return {name: f"line {classes[part]}" for name, part in shown.items()}
 
 

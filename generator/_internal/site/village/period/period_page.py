@@ -186,6 +186,8 @@ class PeriodView:
     rules: StatuteView | None = None
     is_waiting: bool = False
     followed: ListLink | None = None
+    # The schema names what its rows say, so they need no heading.
+    is_told: bool = False
 
     @property
     def further_sentences(self) -> tuple[str, ...]:
@@ -289,6 +291,7 @@ def period_view(
         later_meetings=_later_links(village_data, resource, MEETING),
         unchecked=unchecked_counts(resource) + unchecked_of(resource) if has_public_table else "",
         bill=bill,
+        is_told=resource.item.schema.row is not None,
         is_waiting=bool(resource.waiting),
         followed=followed_link(village_data, resource),
         rules=statute_view(village_data, resource),

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 
-from generator._internal.formats.cells.units import money_factor
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import Field
 from generator._internal.model.resource import Resource
@@ -14,7 +13,7 @@ from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.remarks.in_force import standing_of
 from generator._internal.site.answers.running_figures import rule_named
 from generator._internal.site.parts.html_tables import format_column
-from generator._internal.site.parts.number_text import close_to_unit, month_day
+from generator._internal.site.parts.number_text import YUAN, close_to_unit, month_day
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village_data import VillageData
 
@@ -27,13 +26,13 @@ def figure_cells(table: Table, field: Field) -> list[str]:
     cells = format_column(field, table.column(field.name), table.texts.get(field.name, ()))
     measures = table.texts.get(table.schema.name_of("measure") or "") or [""] * len(table)
     is_entry = table.schema.rows.accounts is not None and field.role in ("income", "expense")
-    has_cents = any(cell.partition(".")[2].strip("0") for cell in set(cells))
 
     @cache  # most rows of a long list share their quantity with others
     def drawn(cell: str, measure: str) -> str:
         unit = field.unit or (measure if field.type == "number" or field.role == "quantity" else "")
-        if "." in cell and not (has_cents and money_factor(unit)):
-            cell = cell.rstrip("0").rstrip(".")
+        whole, _point, decimals = cell.partition(".")
+        decimals = decimals.rstrip("0")
+        cell = f"{whole}.{decimals.ljust(2 if unit == YUAN else 1, '0')}" if decimals else whole
         sign = ""
         if is_entry and cell.strip("-0."):
             sign, cell = "+" if (field.role == "income") != cell.startswith("-") else "−", cell.lstrip("-")
@@ -56,7 +55,7 @@ def summary_cells(
         return columns, set()
     for field in table.schema.fields:
         values = table.written_words(field.name)
-        is_day = field.type == field.role == "date" and not field.privacy
+        is_day = field.type == "date" and table.schema.name_of("date") and not field.privacy
         if field.is_numeric:
             columns.setdefault(field.name, figure_cells(table, field))
         elif is_day and {value.year for value in values if value} == {resource.period.end.year}:
