@@ -158,6 +158,15 @@ def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
         assert [text for text in buttons if _HAN.search(text)] == []
 
 
+def test_a_question_in_english_gets_its_answer_and_english_days(site: Path, browser: Browser):
+    with hosted(site) as address, browser.new_context(service_workers="block") as context:
+        page = context.new_page()
+        page.goto(f"{address}en/qingshi/search/#q=How much did the village spend last month?")
+
+        assert "36,256.80" in page.locator("[data-answer]").inner_text()
+        assert "undefined" not in page.locator("[data-search-hits]").inner_text()
+
+
 @pytest.mark.parametrize("query", ["路灯", "financial", "财务收支"])
 def test_a_search_in_english_finds_records_and_titles_and_leads_to_english_pages(
     site: Path, browser: Browser, query: str

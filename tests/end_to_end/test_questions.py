@@ -25,6 +25,7 @@ ROWS = [
 ]
 QUESTIONS = [(question, folders.split()) for question, folders, cards in ROWS if folders or not cards]
 CARDS = {question: [] if cards == "-" else cards.split("|") for question, _folders, cards in ROWS if cards}
+BLOCKS = "article > section:visible, [data-search-hits] li"
 REPLIES = """questions => questions.map(question => {
   const input = document.querySelector("#search-text");
   input.value = question;
@@ -105,6 +106,8 @@ def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(vill
         ("村规第五条", "进山不带火种"),
         ("乱倒垃圾罚钱不", "不罚款"),
         ("村委会电话多少", "000-10010001"),
+        ("账公布以后改过没有", "改过"),
+        ("How much money does the village have?", "账上结余"),
         ("农经站电话", "000-10010009"),
         ("上个月都花啥钱了", "36,256.80"),
         ("村里在外头还欠着账不", "137,800"),
@@ -118,7 +121,6 @@ def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(vill
         ("谁没选上", "乙氏石岩、丁氏平川"),
         ("废票有多少", "废票12张"),
         ("投票率多少", f"{702 / 812:.2%}"),
-        ("补贴公示到哪天", "公示到2026年10月"),
     ],
 )
 def test_a_question_in_other_words_is_answered_without_a_tap(village: Page, question: str, words: str):
@@ -147,10 +149,68 @@ def test_who_would_rent_a_shop_reads_which_comes_free_and_is_shown_the_notice(vi
     assert village.locator("article a[href*='notice/2026-10-12--bidding']").first.is_visible()
 
 
-def test_what_was_found_stands_above_the_telephone(village: Page):
-    ask(village, "医保一年交多少钱")
+@pytest.mark.parametrize(
+    ("question", "is_first"),
+    [("医保一年交多少钱", True), ("钱没到卡上找谁", True), ("路灯是哪个装的", False)],
+)
+def test_the_telephone_comes_first_only_without_an_answer(village: Page, question: str, is_first: bool):
+    ask(village, question)
 
-    assert village.locator("[data-search-hits] ~ [data-search-whom]").is_visible()
+    assert ("000-10010001" in village.locator(BLOCKS).first.inner_text()) == is_first
+
+
+@pytest.mark.parametrize(
+    ("question", "record", "words"),
+    [
+        ("我的高龄补贴发了没有", "subsidy/2026Q3--elderly", "公示到2026年10月29日"),
+        ("85岁能领多少钱", "subsidy/2026Q3--elderly", "公示到2026年10月29日"),
+        ("种地补贴一亩多少钱", "subsidy/2026Q1--farmland", "公示已结束"),
+        ("低保咋个申请", "welfare_list/2026-10-08", "公示到2026年10月30日"),
+        ("宅基地公示到哪天", "homesteads/2026-10-12", "公示到2026年11月9日"),
+    ],
+)
+def test_a_reply_offers_the_latest_list_of_its_scheme(village: Page, question: str, record: str, words: str):
+    ask(village, question)
+    link = village.locator("[data-lists] a:visible")
+
+    assert link.evaluate("link => link.pathname").endswith(f"/qingshi/{record}/")
+    assert words in link.inner_text() and ("已结束" in link.inner_text()) == ("已结束" in words)
+
+
+@pytest.mark.parametrize(
+    "question", ["公益林补助多少钱", "村干部补贴多少", "征地补了多少钱", "竹园村高龄津贴名单"]
+)
+def test_no_list_of_another_scheme_or_village_is_offered(village: Page, question: str):
+    ask(village, question)
+
+    assert village.locator("[data-lists]:visible").count() == 0
+
+
+@pytest.mark.parametrize("path", ["search/#q=高龄津贴多少钱", "entitlement/"])
+def test_a_list_is_called_over_after_its_last_day_without_a_build(village: Page, address: str, path: str):
+    def later(route: Route) -> None:
+        text = route.fetch().text().replace('datetime="2026-10-20"', 'datetime="2026-10-30"')
+        route.fulfill(body=text, content_type="text/html")
+
+    with village.context.new_page() as page:
+        page.route(re.compile(r"qingshi/\w+/(#.*)?$"), later)
+        page.goto(f"{address}qingshi/{path}")
+        said = page.locator("article > [data-lists] a", has_text="高龄津贴").inner_text()
+
+    assert "公示已结束" in said and "服务窗口" in said and "公示到" not in said
+
+
+@pytest.mark.parametrize(
+    ("question", "words", "is_near"),
+    [("院里能不能烧秸秆", "火种", True), ("彩礼不能超过多少", "礼金", True), ("养狗要拴绳吗", "犬只", False)],
+)
+def test_an_article_is_called_near_unless_it_names_what_was_asked(
+    village: Page, question: str, words: str, is_near: bool
+):
+    ask(village, question)
+
+    assert ("最接近" in village.locator("[data-answer]", has_text=words).inner_text()) == is_near
+    assert "没找到答案" not in village.locator("article").inner_text()
 
 
 def test_replaced_rules_are_marked_and_are_no_answer(village: Page):
@@ -409,7 +469,7 @@ def test_a_question_about_one_row_shows_that_row_first(village: Page, question: 
 def test_a_question_without_an_answer_is_told_so_and_whom_to_ask(village: Page, question: str):
     hits = ask(village, question)
 
-    assert village.get_by_role("status").inner_text() == "没找到答案。"
+    assert village.get_by_role("status").inner_text() == "没有正好对上的答案。"
     assert village.get_by_role("link", name="打 000-10010001").is_visible()
     assert hits.count() > 0
 
@@ -463,7 +523,7 @@ def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(v
         page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
         page.goto(address + "qingshi/search/#q=高龄津贴多少钱")
 
-        assert "80 至 89 周岁的本县户籍老人：每月 50 元" in page.locator(".further").inner_text()
+        assert "50 元" in page.locator("[data-line]", has_text="80 至 89 周岁").inner_text()
 
 
 def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(

@@ -9,6 +9,7 @@ import pytest
 from generator._internal.site.answers.plain_answers import closed_answer
 from generator._internal.site.answers.village_answers import item_answers, village_answers
 from generator._internal.site.entitlement.calculator import current_standards
+from generator._internal.site.guides.latest_lists import latest_lists
 from generator._internal.site.search.answer_index import answers_file
 from generator._internal.site.village.thing_page import thing_view
 from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
@@ -107,8 +108,9 @@ def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     )
 
     index = answers_file(county.book()).content.decode()
+    (closed,) = (one for one in latest_lists(county.book()) if "低保" in one.schemes)
 
-    assert "村里有多少低保户" in index and "名单不在公示期" in index and "777" not in index
+    assert closed.last is None and "公示已结束" in closed.closed and "777" not in index
 
 
 def test_a_dividend_of_nothing_is_not_announced(county: SmallCounty):

@@ -131,6 +131,21 @@ def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCount
     assert PASSING not in found and "450.00" not in found and "名单共" not in found
 
 
+@pytest.mark.parametrize(
+    ("day", "notes"),
+    [(1, ["不在公示期"]), (14, ["名单公示到2026年10月29日", "公示已结束"]), (30, ["公示已结束"])],
+)
+def test_the_latest_list_is_offered_as_the_register_has_it(county: SmallCounty, day: int, notes: list[str]):
+    county.put_private("subsidy/2026Q2--elderly.csv", LIST)
+    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
+    county.register(POSTED)
+    page = page_at(county.site(date(2026, 10, day)), "search/").content
+    card = page.partition("data-lists>")[2].partition("</section>")[0]
+
+    assert [note.partition("。")[0] for note in Parsed(card).texts("small")] == notes
+    assert PASSING in card and not any(name in page for name in NAMES)
+
+
 def test_nobody_who_stood_for_election_is_found_by_name(
     books: dict[str, VillageData], sites: dict[str, Site]
 ):

@@ -49,13 +49,6 @@ def closed_answer(village_data: VillageData, resource: Resource, totals: Totals)
     return answer.noting(remarks)
 
 
-def withheld_answer(village_data: VillageData, resource: Resource) -> Answer:
-    """Return why the questions about a closed list get no figure; it has nothing of the list."""
-    text = _("名单不在公示期，不再分类算户数和金额；整份名单的合计，看原表。")
-    answer = _answer(village_data, resource, CLOSED, _lead_questions(resource.item, resource.subject), text)
-    return answer._replace(url=village_data.item_url(resource.item.name))
-
-
 def closed_remarks(resource: Resource) -> tuple[str, ...]:
     """Return what the schema says beside a closed list's totals; a scheme's list may mix kinds too."""
     rules = resource.item.answers

@@ -9,6 +9,7 @@ from __future__ import annotations
 from generator._internal.messages import _
 from generator._internal.model.site import NavEntry, Page
 from generator._internal.site.entitlement.calculator import calculator_of, current_standards
+from generator._internal.site.guides.latest_lists import latest_lists
 from generator._internal.site.parts.links import ListLink
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village.period.question_panel import page_asking
@@ -31,6 +32,7 @@ def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
         entry.url,
         view=calculator_of(village_data, *current_standards(village_data)),
         county=county if office else None,
+        lists=[one for one in village_data.once(latest_lists) if one.is_subsidy],
         asking=page_asking(village_data, _NAME, entry.title),
     )
     description = _("填份数、年龄或亩数，算分红、高龄津贴和种地的补贴能领多少钱，哪天发，带什么去办")

@@ -15,9 +15,9 @@ from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.documents import changes_of
 from generator._internal.site.answers.event_answers import EVENTS
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
-from generator._internal.site.answers.plain_answers import closed_remarks, withheld_answer
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
+from generator._internal.site.feeds.correction_feeds import CORRECTIONS, correction_news
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.charts import bar_percent
 from generator._internal.site.parts.number_text import (
@@ -33,7 +33,7 @@ from generator._internal.site.search.search_text import names_officials
 from generator._internal.site.search.village_search import compact, search_url, township_path
 from generator._internal.site.search.word_answers import (
     ANY_OFFICE,
-    ASKED_OF_DISPLAY,
+    ASKED_OF_CORRECTIONS,
     ASKED_OF_HOURS,
     ASKED_OF_HOUSEHOLDS,
     ASKED_OF_PHONES,
@@ -45,6 +45,7 @@ from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
 
 _GUIDE = "guide/"
+_MOST_CORRECTIONS = 3
 # An entry's keys, in the order that packs best.
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
@@ -56,7 +57,7 @@ _KEYS = (
 def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
     entries = [_entry(village_data, answer, until) for answer, until in _searchable(village_data)]
-    entries += (*_households(village_data), *_telephones(village_data), *_last_days(village_data))
+    entries += (*_households(village_data), *_telephones(village_data), *_corrections(village_data))
     return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
 
 
@@ -81,24 +82,20 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
         }
 
 
-def _last_days(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield an entry on the last day of each list on display."""
-    for resource, until in _displayed(village_data):
-        if resource.path in village_data.tables:
-            names = dict.fromkeys((resource.subject, resource.item.title, ""))
-            yield {
-                "end": resource.period.end.isoformat(),
-                "until": until.isoformat(),
-                "url": village_data.item_url(resource.item.name).removeprefix(village_data.url),
-                "asked": (
-                    _("名单公示到哪天？"),
-                    *(name + ASKED_OF_DISPLAY for name in names),
-                ),
-                "sentence": _("「{title}」的名单公示到{day}。").format(
-                    title=resource.subject, day=day(until)
-                ),
-                "source": village_data.once(source_of, resource),
-            }
+def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
+    """Yield the entry on what was corrected; its lines are the feed's, which has no list of persons."""
+    history, news = village_data.corrections, correction_news(village_data)[:_MOST_CORRECTIONS]
+    if history.is_known:
+        count = len(history.entries)
+        told = _("改过 {count} 次。").format(count=count)
+        yield {
+            "url": CORRECTIONS,
+            "asked": (_("公开以后改过没有？"), *ASKED_OF_CORRECTIONS),
+            "sentence": told if count else _("{text}。").format(text=_("暂无更正")),
+            "lines": [(one.title, "", one.change, one.url) for one in news],
+            "remarks": [_("这里只有最近一段版本历史，更早改过的看不到")] if history.is_shallow else [],
+            "button": _("更正记录"),
+        }
 
 
 def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
@@ -131,13 +128,6 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
         elif (until := displayed.get((answer.source, answer.start))) is not None:
             yield kept._replace(lines=tuple(line._replace(url="") for line in kept.lines)), until
     yield from yearly_lists(village_data, displayed)
-    for resources in village_data.items.values():
-        if closed_remarks(resources[-1]):
-            # The lists of other schemes do not answer the item's first question.
-            own = [one for one in resources if one.slug in ("", resources[-1].item.answers[0].name)]
-            is_shown = any((source_of(village_data, one), one.period.start) in displayed for one in own)
-            if own and own[-1].path in village_data.closed and not is_shown:
-                yield withheld_answer(village_data, own[-1]), None
 
 
 def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:

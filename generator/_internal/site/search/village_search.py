@@ -14,6 +14,7 @@ from generator._internal.model.spoken_references import row_keys
 from generator._internal.site.answers.documents import lapse_of, title_notes
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.answers.remarks.later_votes import vote_kind
+from generator._internal.site.guides.latest_lists import latest_lists
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, punctuality_url
 from generator._internal.site.parts.pinyin import letter_of, order_of
@@ -64,6 +65,7 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
+        lists=village_data.once(latest_lists),
         whom_url=whom_to_ask_url(village_data),
         heading=_("全部公开项目，按拼音排"),
         letters=by_letter(lines),
@@ -85,6 +87,9 @@ def _answer_words() -> dict[str, str]:
         "recorded": _("记录里找到这些"),
         "nearest": _("最接近的记录"),
         "unanswered": _("没找到答案。"),
+        "inexact": _("没有正好对上的答案。"),
+        "near": _("没有直接写到，最接近的是这一条"),
+        "noList": _("这里没找到这项补贴的名单，发没发请打电话或当面问。"),
         "whom": _("可以问问他们"),
         "elsewhere": _("这里是{own}的记录，不是{other}的。"),
         "askThere": _("到{other}去问这一句"),

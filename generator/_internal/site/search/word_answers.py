@@ -18,7 +18,7 @@ _ASKED_OF_GUESTS = ("招待费多少钱", "招待费花了多少钱")
 ANY_OFFICE = ("村里", "村委会", "反映问题")
 ASKED_OF_PHONES = ("电话多少", "电话是几号", "打哪个电话", "怎么联系")
 ASKED_OF_HOURS = ("什么时候上班", "什么时候开门")
-ASKED_OF_DISPLAY = "公示到哪天"
+ASKED_OF_CORRECTIONS = ("有什么更正", "账改过没有", "账修改过没有", "哪一笔账修改了", "账为什么更正")
 _HOMESTEADS = "homesteads"
 _ASKED_OF_HOMESTEADS = (
     *("宅基地批了谁", "宅基地批给了谁", "宅基地批了多少", "宅基地一共批了几户", "一共批了几户宅基地"),

@@ -43,10 +43,15 @@ self.cunwuCards = function (words, say, make) {
     return rows;
   }
 
+  function readsOut(lines, text) {
+    return lines.length > 1 && lines.every(function (line) { return line[1] && text.includes(line[0]) && text.includes(line[1]); });
+  }
+
   // The markup of parts.answer, with two buttons more: listening and sharing read either.
   function cardOf(found) {
     var card = make("section", "card flush" + (found.figure ? " split" : "")), hero = make("div", "hero said", card), body = make("div", "body", card);
     card.dataset.answer = found.private ? "private" : "";
+    if (found.isNear) make("p", "note", hero, words.near);
     make(found.figure && found.heading ? "p" : "h2", "", hero, found.asked[0]).dataset.question = "";
     if (found.figure && found.heading) make("h2", "", hero, found.heading);
     if (found.figure) {
@@ -56,16 +61,20 @@ self.cunwuCards = function (words, say, make) {
       found.figure.slice(1).filter(Boolean).forEach(function (part) { exact.append(make("span", "", null, part), " "); });
     }
     make("p", "", hero, found.leastAge ? say(words.leastAge, { age: found.leastAge }) : found.sentence).dataset.sentence = "";
-    var further = (found.details || []).length && make("ul", "further", body);
-    if (further) found.details.forEach(function (text) { rowsOf(text, make("li", "", further)); });
+    // The lines take the place of a sentence that only reads them out.
+    var details = (found.details || []).filter(function (text) { return !readsOut(found.lines || [], text); });
+    var linesLead = details.length < (found.details || []).length;
+    if (linesLead) linesOf(found.lines, found.out, body);
+    var further = details.length && make("ul", "further", body);
+    details.forEach(function (text) { rowsOf(text, make("li", "", further)); });
     if (found.source) make("span", "", icon("paper", make("p", "src", body)), found.source);
     var buttons = make("p", "btns", body), listen = icon("listen", make("button", "btn on", buttons));
     listen.type = "button";
     listen.dataset.listen = "";
     listen.append(words.listen);
-    make("a", "btn", buttons, found.phone ? words.call : found.isQuote ? words.text : words.table).href = found.phone ? "tel:" + found.phone : "../" + found.url;
-    if (found.title) make("h3", "", body, found.title);
-    if (found.lines) linesOf(found.lines, found.out, body);
+    make("a", "btn", buttons, found.phone ? words.call : found.isQuote ? words.text : found.button || words.table).href = found.phone ? "tel:" + found.phone : "../" + found.url;
+    if (found.title && !linesLead) make("h3", "", body, found.title);
+    if (found.lines && !linesLead) linesOf(found.lines, found.out, body);
     (found.remarks || []).forEach(function (remark) { make("p", "note", body, remark); });
     // Links, and no part of what is passed on.
     if (found.later) linesOf(found.later, false, body).querySelectorAll("li").forEach(function (item) { delete item.dataset.line; });
@@ -81,7 +90,7 @@ self.cunwuCards = function (words, say, make) {
     offers.forEach(function (offer) {
       var row = make("a", "row", make("li", "", rows)), text = make("span", "t", row, offer.asked[0]);
       var hasTwin = offers.some(function (other) { return other !== offer && other.asked[0] === offer.asked[0]; });
-      make("small", "", text, hasTwin ? [offer.sentence].concat(offer.remarks || []).join(" ") : offer.figure ? offer.figure[2] : offer.span);
+      make("small", "", text, hasTwin || offers.length === 1 && offer.end ? [offer.sentence].concat(offer.remarks || []).join(" ") : offer.figure ? offer.figure[2] : offer.span);
       icon("right", row).href = "../" + offer.url;
       row.addEventListener("click", function (event) {
         var card = box.parentNode.insertBefore(cardOf(offer), box);

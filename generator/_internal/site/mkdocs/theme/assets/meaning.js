@@ -5,7 +5,7 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   var SAME = 1, NEAR = 0.9, RELATED = 0.6, TOLD = 0.5, GENERAL = 0.5, LIGHT = 0.15, TIE = 0.02, MOST = 3;
   // The first that fits takes its words: 多少人 asks for no amount.
   var KINDS = {
-    why: /为什么|为啥|凭啥|凭什么|为何/g,
+    why: /(?:怎么|咋)还?[没不]|为什么|为啥|凭啥|凭什么|为何/g,
     age: /多大(?:岁数|年纪|年龄)|(?:多少|好多|几)周?岁|多大(?=[能才可])/g,
     when: /(?:什么|啥子?)(?:时候?|时间|日子)|哪一?[天年]|哪个月|几[时点月年天号]|多少[天年]|多久|好久|多长|多会儿?|多咱|何时/g,
     who: /谁|哪[个位家]|(?:哪些|什么|啥)人|哪几[个家位]/g,
@@ -33,6 +33,7 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   var isBystander = among("老人 孩子 国家 房子 村委会 办理 选举 到账 村规 名字"), isFrame = among("答复 最大 办理 付款");
   var isAsker = among("我 我妈 儿女 腿脚不好"), isFine = among("罚"), isOfRules = among("村规 罚"), isMine = among("我");
   var isRate = among("每月 每人 每户 每亩 每天"), isDenial = among("不");
+  var isPayment = among("补贴 到账"), isOfLists = among("补贴 到账 名单 公示"), isAroundLists = among("县 老人 种地 名字 疑问 收入 办理");
   var AS_WRITTEN = Object.assign({}, corpus, { isLiteral: true }), readings = new Map(), texts = new Map();
 
   function among(words) {
@@ -61,7 +62,7 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   function read(asked, today) {
     var text = REWORDINGS.reduce(function (own, rule) { return own.replace(rule[0], rule[1]); }, asked.replace(/\s/g, ""));
     var reading = Object.assign(reader.read(text, today, AS_WRITTEN), { text: text, kinds: kindsOf(text) });
-    reading.seeksHelp = /[找问](?:谁|哪个)/.test(asked);
+    reading.seeksHelp = /[找问](?:谁|哪个)|[跟向]谁(?:说|提|反映)/.test(asked);
     reading.terms = reading.terms.reduce(function (all, term) {
       return all.concat(term.written ? term.written.map(function (word) { return reader.termOf(word); }) : term);
     }, []);
@@ -283,7 +284,7 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   }
 
   function lacksFigure(question, article) {
-    if (question.subjects.some(isOfRules) || ASKS_LIMIT.test(question.text)) return false;
+    if (question.subjects.some(isOfRules)) return false;
     return /amount|count|votes|why|age/.test(question.kinds) && !/[\d十百千][元桌]/.test(article.text);
   }
 
@@ -293,9 +294,14 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     var isLeave = asksLeave(question), isNamed = terms.some(function (term) {
       return isName(term) && met(term) >= (isLeave ? RELATED : NEAR);
     });
-    if (!isNamed || lacksFigure(question, article)) return 0;
+    if (!isNamed || lacksFigure(question, article) && !ASKS_LIMIT.test(question.text)) return 0;
     if (!isLeave) return !missed.length && (terms[0].isArticle || worth > 1 && isQuestion(question)) ? worth : 0;
     return sum(missed) <= worth && (worth > 1.5 || !missed.some(function (term) { return term.concept; })) ? worth : 0;
+  }
+
+  // An article is only near if it merely bears on a thing that is named, or lacks the figure that is asked for.
+  function isNear(question, terms, article) {
+    return lacksFigure(question, article) || terms.filter(isName).some(function (term) { return strength(term, article.text) < NEAR; });
   }
 
   // The articles that speak of what is asked; for a question about fines also the one that speaks of those.
@@ -304,7 +310,9 @@ self.cunwuMeaning = function (reader, corpus, fold) {
       var rated = articles.map(function (article) {
         return { article: article, worth: articleWorth(question, terms, readOnce(article.line, today)) };
       }).filter(function (one) { return one.worth; });
-      return best(rated, TIE).slice(0, MOST).map(function (one) { return one.article; });
+      return best(rated, TIE).slice(0, MOST).map(function (one) {
+        return Object.assign({ isNear: isNear(question, terms, readOnce(one.article.line, today)) }, one.article);
+      });
     }
     if (question.time || question.isVague) return [];
     var fine = question.subjects.find(isFine), subjects = question.subjects.filter(function (term, n, all) {
@@ -317,5 +325,34 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     return found.concat(speakingOf([fine]).filter(function (article) { return /违反本/.test(article.line); }));
   }
 
-  return { read: read, answersFor: answersFor, articlesFor: articlesFor };
+  // How well a text names a scheme: by all its words, or by its own name beside a word such as 补贴 or 名单.
+  function schemeWorth(text, scheme) {
+    function isWord(term) { return text.text.includes(term.text) || term.concept && hasConcept(text.terms, term); }
+    var said = scheme.subjects.filter(isWord), share = sum(said) / sum(scheme.subjects);
+    return said.some(isName) && (share === 1 || share >= 0.5 && text.terms.some(isOfLists)) ? share : 0;
+  }
+
+  // The lists of the scheme that a text names; all, if it speaks of subsidies or lists and of nothing else.
+  function listsFor(words, lists, today) {
+    var text = read(fold(words), today), rated = lists.map(function (list) {
+      var worths = list.schemes.map(function (name) { return schemeWorth(text, readOnce(name, today)); });
+      return { list: list, worth: Math.max.apply(null, worths) };
+    });
+    var named = best(rated.filter(function (one) { return one.worth; }), TIE).map(function (one) { return one.list; });
+    if (named.length || !text.terms.some(isOfLists) || !text.subjects.every(isBesideList)) return named;
+    return lists.filter(function (list) { return text.terms.some(isPayment) ? list.isSubsidy : /名单|公示/.test(text.text); });
+  }
+
+  function isBesideList(term) { return isOfLists(term) || isAsker(term) || isAroundLists(term); }
+
+  // Whether a question asks for no more than `lists` tell: who is on them, and where and until when they stand.
+  function asksForLists(question, lists, today) {
+    var schemes = readOnce(lists.map(function (list) { return list.schemes; }).join(), today);
+    var kinds = question.terms.filter(isOfLists).some(not(isPayment)) ? /who|where|when|what/ : /who|where|why/;
+    return question.kinds.every(function (kind) { return kinds.test(kind); }) && question.subjects.every(function (term) {
+      return isBesideList(term) || mentions(schemes, term);
+    }) && !question.terms.some(function (term) { return term.age || isNarrowing(term) && !isDenial(term); });
+  }
+
+  return { read: read, listsFor: listsFor, asksForLists: asksForLists, answersFor: answersFor, articlesFor: articlesFor };
 };

@@ -54,6 +54,21 @@ self.cunwuQuestion = function (tables, ownName) {
     });
   });
 
+  var english = new Map();
+  Object.keys(tables.english || {}).forEach(function (word) {
+    tables.english[word].split(",").forEach(function (phrase) { english.set(phrase, word); });
+  });
+
+  // English in the words of the records. One unknown word may change the sense, so then the text stays.
+  function inChinese(text) {
+    var words = text.match(/[^\s?.!'’]+/g) || [], found = cut(words.length, 3, function (from, to) {
+      var phrase = words.slice(from, to).join(" ");
+      return english.has(phrase) && { worth: -1, term: english.get(phrase) };
+    });
+    // English puts the question word and "has" before the subject.
+    return found && found.join("").replace(/^((?:多少钱?|什么)?)(有?)(.+)/, "$3$2$1") || text;
+  }
+
   // 一万二 is 12000, 两千四 2400, 一百零五 105, 二〇二五 2025.
   function numberOf(text) {
     if (/^[\d.]+$/.test(text)) return Number(text);
@@ -336,5 +351,5 @@ self.cunwuQuestion = function (tables, ownName) {
     return found;
   }
 
-  return { read: read, readExactly: readExactly, termOf: termOf, soundOf: soundOf, spellingOf: spellingOf, months: months, knows: function (mark) { return sounds.has(mark); } };
+  return { inChinese: inChinese, read: read, readExactly: readExactly, termOf: termOf, soundOf: soundOf, spellingOf: spellingOf, months: months, knows: function (mark) { return sounds.has(mark); } };
 };

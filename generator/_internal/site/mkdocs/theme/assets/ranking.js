@@ -254,7 +254,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
         var line = term.worth[n] * brevity * LINE, around = Math.max(term.worth[page.unit] * TITLE, term.worth[page.folder.unit] * SUBJECT);
         score += Math.max(line, around, (term.onPage.get(page) || 0) * ELSEWHERE) + BOTH * Math.min(line, around);
         if (term.isFirm && (line || around)) isFirm = true;
-        if (term.isSubject && Math.max(term.worth[n], term.isLoose ? 0 : around) < term.full * MET) missed += term.concept ? 1 : 2;
+        if (term.isSubject && Math.max(term.worth[n], term.isLoose ? 0 : around) < term.full * MET) missed += term.concept && term.met.length ? 1 : 2;
       });
       if (!isFirm) return;
       if (!weights.has(page)) weights.set(page, page.folder.weight * (page.isReplaced ? AGAIN : 1) * timeWeight(page, question.time));
@@ -336,6 +336,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       if (sense) bySense.set(sense, (bySense.get(sense) || []).concat([wording]));
     }
     list.forEach(function (answer) {
+      // In English the further ways of asking are Chinese but for their time.
+      answer.asked = answer.asked.map(function (way, n) { return n ? way.replace(/[a-z][a-z ]+/g, reader.inChinese) : way; });
       answers.push(answer);
       if (answer.books) years.push(answer);
       answer.asked.map(fold).forEach(function (way) {
@@ -493,7 +495,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   function quoteOf(article) {
     var cells = article.line.split("\t");
-    return { asked: [cells[0]], sentence: cells.slice(1).join(" "), source: article.page.title + " · " + article.page.note, url: article.url, isQuote: true };
+    return { asked: [cells[0]], sentence: cells.slice(1).join(" "), source: article.page.title, url: article.url, isQuote: true, isNear: article.isNear };
   }
 
   function ledBy(answer, line) {
@@ -549,8 +551,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return { cards: cards, offers: cards.length ? [] : answersOf(found.near).slice(0, MOST_OFFERS) };
   }
 
-  function ask(words, today) {
-    var folded = fold(words), reply = answersTo(folded, today), hits = rank(reader.read(folded, today, corpus), needsOf(folded));
+  function replyTo(folded, today) {
+    var reply = answersTo(folded, today), hits = rank(reader.read(folded, today, corpus), needsOf(folded));
     if (reply.cards.length || reply.isAlike || !reply.open.length) return Object.assign(reply, { hits: hits });
     var question = reader.readExactly(folded, today, /[a-z]/.test(folded) && NO_CORPUS), none = { cards: [], offers: [] };
     var added = reply.open.length === 1 ? totalsFor(question, today) : none;
@@ -563,6 +565,19 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       open = reply.open.slice(1);
     }
     return { cards: added.cards.concat(meant.cards), offers: added.offers.concat(meant.offers), open: open, hits: hits };
+  }
+
+  // The reply, with those of the village's `lists` of persons that the question or its answers speak of.
+  function ask(words, today, lists) {
+    var written = fold(words), folded = bySense.has(senseOf(asked(written, today))) ? written : reader.inChinese(written);
+    var reply = Object.assign(replyTo(folded, today), { lists: [] });
+    if (!meaning) return reply;
+    var question = meaning.read(folded, today), own = meaning.listsFor(folded, lists, today);
+    var told = reply.cards.concat(reply.offers).map(function (answer) { return meaning.listsFor(reader.inChinese(fold(answer.asked[0])), lists, today); });
+    reply.asksForLists = own.length > 0 && !(question.seeksHelp && reply.cards.length) && meaning.asksForLists(question, own, today);
+    reply.lists = lists.filter(has(own.length ? own : [].concat.apply([], told))).filter(function (list) { return list.isSubsidy || reply.asksForLists; });
+    reply.seeksHelp = question.seeksHelp;
+    return reply;
   }
 
   return { add: add, addAnswers: addAnswers, ask: ask, marksIn: marksIn, knows: reader.knows };

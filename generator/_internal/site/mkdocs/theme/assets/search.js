@@ -11,6 +11,9 @@
   // Of a village.
   var FEW = 5, ranking = null, drawing = null, drawn = [], fetched = [], traditional = null, ownName = "", neighbours = [];
   var whom = document.querySelector("[data-search-whom]"), whomTitle = whom && whom.firstElementChild.textContent;
+  var listed = document.querySelector("[data-lists]"), lists = Array.from(document.querySelectorAll("[data-schemes]"), function (item) {
+    return { schemes: item.dataset.schemes.split("|"), isSubsidy: "subsidy" in item.dataset };
+  });
 
   function say(text, facts) {
     return text.replace(/\{(\w+)\}/g, function (_, name) { return facts[name]; });
@@ -77,6 +80,8 @@
     }
     found.hits = found.hits.filter(function (hit) { return names([hit.title, hit.note, hit.line]); });
     found.offers = found.offers.filter(function (offer) { return names(offer.asked); });
+    found.lists = [];
+    found.asksForLists = false;
   }
 
   function wayTo(village, text) {
@@ -87,10 +92,26 @@
     return box;
   }
 
+  // The page's card of lists, with only those that were found.
+  function listsOf(found) {
+    var card = listed.cloneNode(true);
+    card.querySelectorAll("li").forEach(function (item, n) { if (found.indexOf(lists[n]) < 0) item.remove(); });
+    return card;
+  }
+
+  // The cards and their lists; what was asked for comes first.
+  function answersOf(found) {
+    var parts = found.cards.map(function (answer) { return drawing.cardOf(answer); });
+    if (parts.length) found.open.forEach(function (part) { parts.push(make("p", "note", null, say(words.open, { question: part }))); });
+    if (found.lists.length) parts.splice(found.asksForLists ? 0 : parts.length, 0, listsOf(found.lists));
+    else if (found.cards.some(function (answer) { return answer.isOfCounty; })) parts.push(make("p", "note", null, words.noList));
+    return parts;
+  }
+
   // A village's reply: the computed answers, or the rows that have every word, or else whom to ask and the nearest pages.
   function reply() {
     var text = input.value.trim(), isReady = ranking && !(needsTraditional(text) && !isTraditional && traditional !== false);
-    var found = text && isReady ? ranking.ask(text, cunwuToday()) : { cards: [], offers: [], hits: [] }, cards = found.cards;
+    var found = text && isReady ? ranking.ask(text, cunwuToday(), lists) : { cards: [], offers: [], hits: [], lists: [] }, cards = found.cards;
     var others = namedIn(text);
     if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
@@ -99,21 +120,28 @@
     list.textContent = "";
     drawn.splice(0).forEach(function (element) { element.remove(); });
     document.querySelectorAll("[data-unasked]").forEach(function (element) { element.hidden = Boolean(text); });
-    var isAnswered = cards.length > 0 || found.isAlike || hits.slice(0, 3).some(function (hit) { return hit.isWhole; });
+    var isTold = cards.length > 0 || found.asksForLists, isAnswered = isTold || found.isAlike || hits.slice(0, 3).some(function (hit) { return hit.isWhole; });
     var isOver = Boolean(text) && isReady && !rest && !failed, isUnanswered = isOver && !isAnswered;
-    var isEmpty = isUnanswered && !found.offers.length;
-    var said = isEmpty ? words.unanswered : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
+    var hasNear = found.offers.length || found.lists.length || hits.length;
+    var said = isUnanswered ? (hasNear ? words.inexact : words.unanswered) : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
     count.textContent = !text ? "" : failed ? words.failed : said || words.reading;
-    count.className = "search-count" + (isEmpty ? " note ask" : isOver ? " sr" : "");
-    var above = cards.map(function (answer) { return drawing.cardOf(answer); }).concat(cards.length ? found.open.map(function (part) { return make("p", "note", null, say(words.open, { question: part })); }) : []);
-    if (found.offers.length) above.push(drawing.offersOf(found.offers, onOfferedCard));
-    others.map(function (village) { return wayTo(village, text); }).concat(above).forEach(function (element) { drawn.push(count.parentNode.insertBefore(element, count)); });
-    if (hits.length) drawn.push(list.parentNode.insertBefore(make("h2", "", null, cards.length ? words.also : isAnswered ? words.recorded : words.nearest), list));
+    count.className = "search-count" + (isUnanswered ? " note ask" : isOver ? " sr" : "");
+    var answers = answersOf(found), offers = found.offers.length ? [drawing.offersOf(found.offers, onOfferedCard)] : [];
+    var heading = hits.length ? [make("h2", "", null, isTold ? words.also : isAnswered ? words.recorded : words.nearest)] : [];
+    var callsFirst = isUnanswered || found.seeksHelp && !cards.length, leads = isTold && !callsFirst;
+    put(others.map(function (village) { return wayTo(village, text); }).concat(leads ? answers : []), count);
+    put((leads ? offers : isTold ? answers.concat(offers) : offers.concat(answers)).concat(heading), list);
     if (whom) {
+      var calls = callsFirst || found.asksForLists || cards.some(function (answer) { return answer.isNear || answer.isOfCounty; });
       whom.hidden = !isOver && !(text && failed);
-      whom.firstElementChild.textContent = isUnanswered ? words.whom : whomTitle;
+      whom.firstElementChild.textContent = calls ? words.whom : whomTitle;
+      (calls ? count : more).after(whom);
     }
     show();
+  }
+
+  function put(elements, next) {
+    elements.forEach(function (element) { drawn.push(next.parentNode.insertBefore(element, next)); });
   }
 
   function needsTraditional(text) {
@@ -141,7 +169,8 @@
     return hit.line.split("\t").filter(Boolean).filter(function (cell, n) {
       return ranking.marksIn(fold(cell), hit.terms).length || !/^[A-Z]+[\d-]+$/.test(cell) && (n < 3 || /\d ?元|(?:限|期|止)日? \d{4}-|^\S+ (?:[是否]|不?能)$/.test(cell));
     }).join("，").replace(/\.00(?= ?元)/g, "").replace(/\b(\d{4})-(\d\d)-(\d\d)\b/g, function (_, year, month, day, at) {
-      return say(!at && year === hit.year ? words.day : words.date, { year: year, month: Number(month), day: Number(day) });
+      var name = /month_name/.test(words.date) && new Date(year, month - 1).toLocaleString(document.documentElement.lang, { month: "long" });
+      return say(!at && year === hit.year ? words.day : words.date, { year: year, month: Number(month), month_name: name, day: Number(day) });
     });
   }
 
@@ -207,7 +236,7 @@
     return !office ? [] : get("answers.json", "../" + base + "search/").then(function (answers) {
       return answers.filter(function (answer) { return answer.standard; }).map(function (answer) {
         (answer.lines || []).forEach(function (line) { line[3] = line[3] && base + line[3]; });
-        return Object.assign(answer, { url: base + answer.url });
+        return Object.assign(answer, { url: base + answer.url, isOfCounty: true });
       });
     }, function () { return []; });
   }

@@ -1,0 +1,63 @@
+"""The way from an answer to the village's latest lists of persons.
+
+Only the register is read: these links outlast a display, and whoever verifies their pages has no lists.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from generator._internal.messages import _
+from generator._internal.model.resource import Resource
+from generator._internal.site.answers.time_spans import begun
+from generator._internal.site.village.period.expired_list import lookup_sentence
+from generator._internal.site.village_data import VillageData
+
+
+class LatestList(NamedTuple):
+    """A list of the ``schemes`` named, on display until ``last``; without or after that, ``closed`` holds."""
+
+    title: str
+    url: str
+    schemes: tuple[str, ...]
+    is_subsidy: bool
+    last: date | None
+    closed: str
+
+
+def latest_lists(village_data: VillageData) -> list[LatestList]:
+    """Return all lists on display, then the last one of each scheme."""
+    return sorted(_lists(village_data), key=lambda one: one.last is None)
+
+
+def _lists(village_data: VillageData) -> Iterator[LatestList]:
+    for item in (one for one in village_data.shown_items() if one.is_private):
+        resources = village_data.items.get(item.name, ())
+        newest = {_schemes(one): one.period for one in begun(village_data, resources)}
+        for resource in reversed(resources):
+            link = _link(village_data, resource)
+            if link.last or resource.period == newest.get(link.schemes):
+                yield link
+
+
+def _schemes(resource: Resource) -> tuple[str, ...]:
+    """Return what a list is of; one that names no scheme, but a kind in each row, may hold them all."""
+    item = resource.item
+    kinds = item.schemes.values() if item.schema.name_of("category") else ()
+    return (name,) if (name := item.scheme_named(resource.slug)) else (item.title, *kinds)
+
+
+def _link(village_data: VillageData, resource: Resource) -> LatestList:
+    obligation = village_data.obligations.get(resource.path)
+    display = obligation.display if obligation else None
+    last, state = None, _("不在公示期")
+    if resource.is_held_back:
+        state = _("待更正")
+    elif resource.item.withholds(resource.slug):
+        state = _("只公开合计")
+    elif display and village_data.has_come(display.start):
+        last, state = display.end if display.is_running else None, _("公示已结束")
+    url, closed = village_data.resource_url(resource), _("{text}。").format(text=state) + lookup_sentence()
+    return LatestList(resource.title, url, _schemes(resource), bool(resource.item.schemes), last, closed)
