@@ -111,8 +111,7 @@ def test_a_villager_finds_the_village_by_typing_and_the_month_by_tapping(phone: 
     assert page.locator("h1").inner_text() == "2026年9月 财务收支"
     assert page.locator("table.rows tbody tr").count() == 42
 
-    way_back = page.get_by_role("navigation", name="所在位置")
-    phone.follow(way_back.get_by_role("link", name="青石村"), "qingshi/")
+    phone.follow(page.get_by_role("navigation", name="常用").get_by_role("link", name="首页"), "qingshi/")
     page.go_back()
     page.wait_for_url(phone.base + "qingshi/finance/2026-09/")
     phone.check()
@@ -165,7 +164,7 @@ def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, vi
 def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, village: str):
     phone.open(f"{village}/finance/2026-08/")
 
-    assert phone.bottom_of("table.sum") <= PHONE["height"]
+    assert phone.bottom_of(".totals summary.hero") <= PHONE["height"]
 
 
 def test_large_type_stays_on_from_page_to_page(phone: Watch):
@@ -228,7 +227,7 @@ def test_a_page_is_read_aloud_in_order_answer_first(phone: Watch):
     page = phone.open("qingshi/finance/2026-09/")
     headings = page.get_by_role("heading").all_inner_texts()
 
-    assert headings[:4] == ["2026年9月 财务收支", "2026年9月", "每一笔", "最大的几笔支出"]
+    assert headings[:4] == ["2026年9月 财务收支", "钱花在哪", "每一笔", "最大的几笔支出"]
     assert headings[-4:] == ["最大的几笔支出", "谁审核的", "有疑问", "这一页有 2 条答复"]
 
 

@@ -56,8 +56,7 @@ def test_no_picture_is_loaded_until_somebody_opens_it(browser: Browser, base: st
         receipts = page.locator("table.rows details.receipts")
         assert receipts.count() == 1
         assert receipts.locator("summary").inner_text() == "票据 3 张"
-        if view == PHONE:
-            page.locator("tr:has(details.receipts) .lead summary").click()
+        page.locator("tr:has(details.receipts) .lead summary").click()
         receipts.locator("summary").click()
         first = receipts.locator("img").first
         first.scroll_into_view_if_needed()

@@ -133,16 +133,3 @@ def test_nothing_asks_for_what_tells_one_person_from_another(browser: Browser, a
             "all => all.map(one => one.outerHTML)"
         )
         assert inputs and not re.search("身份证|证件|银行卡|手机号", "".join(inputs))
-
-
-def test_a_ledger_is_put_in_order_of_size_and_back_in_order_of_days(browser: Browser, address: str):
-    with browser.new_context(viewport=PHONE, has_touch=True, service_workers="block") as context:
-        on_the_sample_s_day(context)
-        page = context.new_page()
-        page.goto(address + "qingshi/finance/2026-09/")
-        order, rows = page.get_by_role("button", name="从大到小"), page.locator("table.rows tbody tr")
-        days = rows.all_inner_texts()
-        order.tap()
-        assert "18,000.00" in rows.first.inner_text() and "12,000.00" in rows.nth(1).inner_text()
-        order.tap()
-        assert rows.all_inner_texts() == days

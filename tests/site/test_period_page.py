@@ -86,9 +86,8 @@ def test_every_row_is_on_the_page(books, sites):
 def test_a_correction_stands_in_the_open_with_its_reason(sites):
     found = page(sites, "qingshi", "finance/2026-05/")
 
-    assert "更正（2026年6月18日）5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in "".join(
-        found.text.split("\n")
-    )
+    assert "#corrections" in found.values("href")
+    assert "原因：5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in found.text
 
 
 def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):

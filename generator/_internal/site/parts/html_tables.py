@@ -75,7 +75,8 @@ class TableLayout:
             summary = _summary_columns(fields[1:]) if folded else {}
             # A short ledger reads like a full one.
             is_short = any(field.default and field.name in hidden for field in schema.fields)
-            if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS and not is_short:
+            is_ledger = all(map(schema.name_of, ("income", "expense", "balance")))
+            if len(fields) - 1 - len(summary) < _MIN_HIDDEN_COLUMNS and not (is_short or is_ledger):
                 summary = {}
             folds = bool(summary)
         minor = _minor_columns(fields, summary) if folds else {}
@@ -196,13 +197,13 @@ def rows_html(
     total: tuple[str, str] = ("", ""),
     drawn: Mapping[str, Sequence[str]] | None = None,
     keys: Sequence[str] = (),
-    icons: Sequence[str] = (),
+    attributes: Sequence[str] = (),
     first: Collection[int] = (),
 ) -> Markup:
     """Return the whole table as HTML, laid out by ``form``; an empty table says so.
 
     ``total`` is the column and the word that mark a total row. ``drawn`` maps column names to cells that are
-    already HTML. ``keys`` give the rows their anchors, and ``icons`` name an icon for each. The rows
+    already HTML. ``keys`` give the rows their anchors, and ``attributes`` more to their tags. The rows
     ``first`` are moved to the top.
     """
     caption = caption or ngettext("共{count}条", len(table)).format(count=len(table))
@@ -213,9 +214,11 @@ def rows_html(
         else format_column(field, table.written_words(field.name), table.texts.get(field.name, ()))
         for field in form.fields
     ]
-    fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, icons))
+    fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, attributes))
     for opening, column in zip(form.opens, columns, strict=True):
-        fragments += (opening, column)
+        # A bill's row has several empty cells, which need no label.
+        is_sparse = attributes and opening.startswith("</td>") and not all(column)
+        fragments += ([opening if cell else "</td><td>" for cell in column] if is_sparse else opening, column)
     rows = _interleave((*fragments, "</td></tr>\n"), len(table))
     if first:
         rows = list(_reordered(rows, len(table), first))
@@ -239,7 +242,7 @@ def _reordered(fragments: Sequence[str], count: int, first: Collection[int]) -> 
 
 
 def _row_start_tags(
-    table: Table, total: tuple[str, str], keys: Sequence[str], icons: Sequence[str]
+    table: Table, total: tuple[str, str], keys: Sequence[str], attributes: Sequence[str]
 ) -> Iterator[str | Sequence[str]]:
     """Yield the fragments of the rows' opening tags; a total row gets the class "sum"."""
     label, word = total
@@ -247,11 +250,11 @@ def _row_start_tags(
     yield tag
     if keys:
         yield keys
-    if label:
+    if attributes and keys:
+        yield from ('"', attributes, ">")
+    elif label:
         other = '" class="sum">' if keys else ' class="sum">'
         yield [other if value == word else end for value in table.column(label)]
-    elif icons and keys:
-        yield from ('" class="i-', icons, end)
     else:
         yield end
 

@@ -21,7 +21,16 @@ from generator._internal.site.ledger_summary import (
     sum_periods,
 )
 from generator._internal.site.parts.charts import bar_percent
-from generator._internal.site.parts.number_text import YUAN, amount, day, in_unit, month_day, plain_amount
+from generator._internal.site.parts.number_text import (
+    YUAN,
+    amount,
+    day,
+    exact_figure,
+    in_unit,
+    month_day,
+    plain_amount,
+    rounded_amount,
+)
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import in_yuan
 from generator._internal.site.year.ledger_icons import icon_of
@@ -63,12 +72,14 @@ def share_of(value: Decimal, longest: Decimal) -> int:
 
 
 def side_rows(summary: LedgerSummary, income: Decimal, expense: Decimal) -> tuple[BillRow, BillRow]:
-    """Return income and spending as two bars on one scale."""
+    """Return income and spending as two bars on one scale; a note has a large sum in everyday form."""
+
+    def side(name: str, value: Decimal, tone: str) -> BillRow:
+        notes = (rounded_amount(value),) if exact_figure(value) else ()
+        return BillRow(translate_term(name), yuan(value), share_of(value, longest), tone, notes=notes)
+
     longest = max(income, expense)
-    return (
-        BillRow(translate_term(summary.income), yuan(income), share_of(income, longest), "in"),
-        BillRow(translate_term(summary.expense), yuan(expense), share_of(expense, longest), "out"),
-    )
+    return side(summary.income, income, "in"), side(summary.expense, expense, "out")
 
 
 def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:

@@ -7,12 +7,11 @@ from typing import NamedTuple
 from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import Resource
-from generator._internal.model.table import Table
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.ledger_payments import listed_payments, standing
 from generator._internal.site.answers.village_answers import lead_answer
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import plain_amount, rounded_amount
+from generator._internal.site.parts.number_text import YUAN, in_unit, plain_amount, rounded_amount
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import (
     BillRow,
@@ -23,8 +22,8 @@ from generator._internal.site.year.bill_parts import (
     payment_row,
     side_rows,
 )
+from generator._internal.site.year.bill_rows import BillRows
 from generator._internal.site.year.ledger_charts import in_yuan, is_in_money
-from generator._internal.site.year.ledger_icons import icon_of
 from generator._internal.site.year.ledger_year import bill_of, category_sums
 
 _LARGEST = 3
@@ -35,7 +34,7 @@ class MonthBill(NamedTuple):
 
     ``equation`` has (label, figure) from the opening to the closing balance. ``categories`` has each side
     with its categories in words. ``year`` links to the year's bill. ``balance`` is the closing one, rounded;
-    it ``is_earlier`` if the item has a later period.
+    it ``is_earlier`` if the item has a later period. The ``rows`` count in ``unit``.
     """
 
     answer: Answer
@@ -47,6 +46,13 @@ class MonthBill(NamedTuple):
     year: ListLink | None
     balance: str
     is_earlier: bool = False
+    rows: BillRows | None = None
+    unit: str = YUAN
+
+    @property
+    def figure_form(self) -> str:
+        """Return how a script writes an amount of the rows, which stands at "#"."""
+        return in_unit("#", self.unit)
 
 
 def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | None:
@@ -67,6 +73,8 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
         for side, is_income in ((summary.income, True), (summary.expense, False))
     ]
     year, url = resource.period.end.year, bill_of(village_data, resource)
+    item, table = resource.item, village_data.tables[resource.path]
+    has_entries = item.layout == "ledger" and not item.is_private and table.schema.row is None
     return MonthBill(
         answer=answer._replace(lines=() if parts else answer.lines),
         sides=side_rows(summary, total.income, total.expense),
@@ -81,13 +89,6 @@ def month_bill(village_data: VillageData, resource: Resource) -> MonthBill | Non
         year=ListLink(_("{year}年的账单").format(year=year), "", None, url) if url else None,
         balance="" if total.closing is None else rounded_amount(total.closing),
         is_earlier=village_data.items[resource.item.name][-1].period > resource.period,
+        rows=BillRows(summary, table) if has_entries else None,
+        unit=summary.unit,
     )
-
-
-def row_icons(resource: Resource, table: Table) -> list[str]:
-    """Return the icon of each row of a ledger; none for other tables. Only a transfer gets "swap"."""
-    check, name = resource.item.check(RunningBalance), table.schema.name_of("category")
-    if check is None or name is None:
-        return []
-    rows = zip(table.column(name), check.transfer_rows(table), strict=True)
-    return ["swap" if is_transfer else icon_of(category) for category, is_transfer in rows]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 
 from markupsafe import Markup, escape
@@ -11,7 +11,7 @@ from generator._internal.checks.arithmetic.totals import total_row
 from generator._internal.checks.elections.ballots import Ballots
 from generator._internal.messages import _, translate_term
 from generator._internal.messages.translate import current_language
-from generator._internal.model.item import TableSchema
+from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
 from generator._internal.model.spoken_references import counted_keys
@@ -36,7 +36,7 @@ from generator._internal.site.village.period.row_summaries import MARK, figure_c
 from generator._internal.site.village.period.unchecked_counts import unchecked_counts
 from generator._internal.site.village.thing_links import linked_cells
 from generator._internal.site.village_data import VillageData
-from generator._internal.site.year.month_bill import row_icons
+from generator._internal.site.year.bill_rows import BillRows
 
 # Tables up to this many rows are not folded; more with receipts, which need a tap of their own.
 MAX_UNFOLDED, _MAX_UNFOLDED_WITH_RECEIPTS = 3, 8
@@ -55,7 +55,13 @@ def layout_of(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool
     return cached[1]
 
 
-def table_html(village_data: VillageData, resource: Resource, table: Table, keys: Sequence[str]) -> Markup:
+def table_html(
+    village_data: VillageData,
+    resource: Resource,
+    table: Table,
+    keys: Sequence[str],
+    bill: BillRows | None = None,
+) -> Markup:
     total = total_row(resource.item)
     hidden = (*hidden_columns(table), *table.silent_columns)
     if table.schema.row is not None:
@@ -65,7 +71,7 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
         MAX_UNFOLDED if table.schema.name_of(ROLE) in (None, *hidden) else _MAX_UNFOLDED_WITH_RECEIPTS
     )
     layout = layout_of(
-        table.schema, hidden + measure, folded=bool(table.schema.row) or len(table) > max_unfolded
+        table.schema, hidden + measure, folded=bool(table.schema.row or bill) or len(table) > max_unfolded
     )
     title = layout.fields[0]
     linked = linked_cells(village_data, resource, table, folded=layout.is_folded and title.role == "lead")
@@ -81,14 +87,16 @@ def table_html(village_data: VillageData, resource: Resource, table: Table, keys
     # A cell without a role is read by no script.
     plain = [one for one in layout.fields[1:] if not one.role and one.type == "string"]
     plain.sort(key=lambda one: one.name not in layout.told)
-    if plain and resource.path in village_data.replies:
-        cells = drawn.get(plain[-1].name) or format_column(plain[-1], table.written_words(plain[-1].name))
-        drawn[plain[-1].name] = _with_replies(village_data, resource, cells, keys)
+    replies = list(_replies(village_data, resource, keys))
+    if plain and replies:
+        drawn[plain[-1].name] = _extended(table, plain[-1], drawn, replies)
+    if bill and (marks := list(bill.marks(village_data, dict(replies)))):
+        drawn[title.name] = _extended(table, title, drawn, marks)
     drawn = with_folds(row_folds(village_data, resource, table), table, layout, drawn)
     # Rows keep their order where readers count them from the top, or where some add up others.
     first = unfinished if unfinished and not total[0] and list(keys) != counted_keys(len(keys)) else ()
-    icons = () if layout.told else row_icons(resource, table)
-    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, icons=icons, first=first)
+    attributes = list(bill.attributes()) if bill else ()
+    return rows_html(table, layout, total=total, drawn=drawn, keys=keys, attributes=attributes, first=first)
 
 
 def part_html(village_data: VillageData, resource: Resource, name: str) -> Markup:
@@ -132,25 +140,35 @@ def with_folds(
     others = [one for one in layout.fields[1:] if one.name not in layout.told] or layout.fields[-1:]
     last = next((one for one in reversed(others) if not one.role), others[-1])
     for column in (layout.fields[0], last) if folds else ():
-        cells = list(columns.get(column.name) or format_column(column, table.written_words(column.name)))
-        for row, (text, fold) in folds.items():
-            cells[row] = f"{cells[row]}{fold if column is last else MARK.format(escape(text))}"
-        columns[column.name] = cells
+        added = (
+            (row, fold if column is last else MARK.format(escape(text)))
+            for row, (text, fold) in folds.items()
+        )
+        columns[column.name] = _extended(table, column, columns, added)
     return columns
 
 
-def _with_replies(
-    village_data: VillageData, resource: Resource, cells: Sequence[str], keys: Sequence[str]
+def _extended(
+    table: Table, field: Field, drawn: Mapping[str, Sequence[str]], added: Iterable[tuple[int, str]]
 ) -> list[str]:
-    """Return a column's HTML with the public replies to each row."""
+    """Return a column as HTML, with more HTML ``added`` to the cells of some rows."""
+    cells = list(drawn.get(field.name) or format_column(field, table.written_words(field.name)))
+    for row, html in added:
+        cells[row] = f"{cells[row]}{html}"
+    return cells
+
+
+def _replies(village_data: VillageData, resource: Resource, keys: Sequence[str]) -> Iterator[tuple[int, str]]:
+    """Yield each public reply as HTML, with the row that it is about."""
+    if resource.path not in village_data.replies:
+        return
     link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
-    rows, html = {key.lower().lstrip("0"): row for row, key in enumerate(keys)}, list(cells)
+    rows = {key.lower().lstrip("0"): row for row, key in enumerate(keys)}
     for reply in village_data.replies[resource.path]:
         if reply.row and (row := rows.get(reply.row.lstrip("0"))) is not None:
             url = link(f"{village_data.resource_url(reply.resource)}#{reply.anchor}")
             text = _("公开答复：{reply}").format(reply=reply.note)
-            html[row] = f'{html[row]} <a class="note reply" href="{escape(url)}">{escape(text)}</a>'
-    return html
+            yield row, f' <a class="note reply" href="{escape(url)}">{escape(text)}</a>'
 
 
 def _meeting_links(village_data: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:

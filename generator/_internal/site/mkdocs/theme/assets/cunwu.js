@@ -144,6 +144,10 @@
     button.addEventListener("click", function () { show(shown + PART); });
     window.addEventListener("hashchange", toTarget);
     window.addEventListener("beforeprint", function () { show(rows.length); });
+    table.addEventListener("sifted", function () { // a bill's parts are of the rows that were chosen
+      rows = [].slice.call(table.querySelectorAll("tbody tr:not(.off):not(.other)"));
+      show(PART);
+    });
     table.after(button);
     show(PART);
     toTarget();
@@ -224,32 +228,6 @@
     }
   }
 
-  // A ledger by size: the largest sum first, the days' order when it is pressed again.
-  function sizes(nav) {
-    var table = document.querySelector(".md-content table.rows:not(.sheet)"), body = table && table.tBodies[0];
-    if (!body || !body.querySelector("td.in, td.out")) return;
-    var rows = [].slice.call(body.rows), item = document.createElement("li"), button = document.createElement("button");
-    function size(row) {
-      return Math.max.apply(null, [].map.call(row.querySelectorAll("td.in, td.out"), function (cell) {
-        return +cell.textContent.replace(/[^0-9.]/g, "");
-      }));
-    }
-    button.type = "button";
-    button.className = "btn";
-    button.textContent = _("从大到小");
-    button.setAttribute("aria-pressed", false);
-    button.addEventListener("click", function () {
-      var large = button.getAttribute("aria-pressed") !== "true";
-      button.setAttribute("aria-pressed", large);
-      (large ? rows.slice().sort(function (a, b) { return size(b) - size(a); }) : rows).forEach(function (row) {
-        if (large) row.hidden = false; // it may stand in a part that is not drawn yet
-        body.append(row);
-      });
-    });
-    item.append(button);
-    nav.append(item);
-  }
-
   // The QR code: its script is loaded when the address is opened, or idly on a desk, where one prints.
   function code(box) {
     function draw() {
@@ -283,7 +261,7 @@
     each("[data-read]", function (button) { button.hidden = false; }); // in a county's own bar
     each("[data-ask]", asking);
     each("[data-groups]", groups);
-    each("[data-groups]", sizes);
+    each(".entries", function (bill) { fetched("assets/bill.js").catch(function () { bill.id = ""; }); });
     each("[data-code]", code);
   });
 })();

@@ -120,6 +120,7 @@
         points.below = [balanceOf(card)];
         points.sentences = [];
       }
+      if (card.matches(".totals")) sides.reverse(); // a month leads with its spending
       if (sides.length === 2) points.tiles = sides.map(function (side, n) {
         return { label: words(side.firstElementChild), figure: words(side.lastElementChild), tone: n ? "out" : "in" };
       });
@@ -133,7 +134,31 @@
     return points;
   }
 
+  // The open row of a bill; of several, the one that was tapped last.
+  function openRow() {
+    var rows = isList ? [] : all("#bill tr.open:not(.off):not(.other):not(.away)", article);
+    return rows.filter(function (row) { return row.matches(".asked"); })[0] || rows[0];
+  }
+
+  // Remarks and receipts stay on the page, for they may name anybody.
+  function rowPoints(row) {
+    var points = pointsOf(null), marks = all(".lead [data-mark]", row).map(function (mark) { return mark.dataset.mark; });
+    var label = row.hasAttribute("data-names") ? _("这一笔的摘要请在网页上看") : wordsIn(row, ".lead summary");
+    var sums = all(row.matches(".came, .went") ? ".came > .in, .went > .out" : ".left", row).filter(words).map(function (cell) {
+      var side = !row.matches(".apart") || cell.matches(".left") ? cell.dataset.label.replace(/ ?[（(].*/, "") : cell.matches(".in") ? _("转入") : _("转出");
+      return { label: side, figure: row.closest("#bill").dataset.unit.replace("#", words(cell)) };
+    });
+    var day = wordsIn(row, ".day");
+    if (sums.length === 1) Object.assign(points, { heading: sums[0].label, figure: sums[0].figure, below: [day] });
+    var told = [label, day].concat(sums.map(lineText));
+    return Object.assign(points, {
+      address: points.address + "#" + row.id, sentences: points.figure ? [label] : told, told: told,
+      remarks: points.remarks.concat(marks), source: wordsIn(article, ".src")
+    });
+  }
+
   function shared(button) {
+    if (openRow()) return Promise.resolve(rowPoints(openRow()));
     var points = pointsOf(cardOf(button));
     return comingDays().then(function (days) {
       points.days = days.filter(isNameless);

@@ -1,0 +1,139 @@
+// A month's bill: its rows by day or by size, only some of them, and the way to any other month.
+// site/year/bill_rows.py gives the rows their classes.
+(function () {
+  "use strict";
+  var bill = document.querySelector(".entries"), table = bill.querySelector("table"), body = table.tBodies[0];
+  var finer = bill.querySelector(".finer"), filed = Array.from(body.rows), ALL = "tr", only = ALL;
+  var count = make("p", "", bill, "sub"), choices = make("p", "", finer);
+  var bySize = toggle(_("从大到小")), asTable = toggle(_("看整张表"));
+
+  function _(message, facts) { // what the page's language says instead
+    return ((window.cunwuWords || {})[message] || message).replace(/\{(\w+)\}/g, function (all, name) { return facts[name]; });
+  }
+
+  function make(tag, text, parent, look) {
+    return parent.appendChild(Object.assign(document.createElement(tag), { textContent: text, className: look }));
+  }
+
+  function each(selector, act) {
+    document.querySelectorAll(selector).forEach(act);
+  }
+
+  function isOn(button) {
+    return button.getAttribute("aria-pressed") === "true";
+  }
+
+  function toggle(label) {
+    var button = make("button", label, choices, "btn");
+    button.setAttribute("aria-pressed", false);
+    button.addEventListener("click", function () { button.setAttribute("aria-pressed", !isOn(button)); });
+    return button;
+  }
+
+  function size(row) {
+    return Math.max.apply(null, Array.from(row.querySelectorAll("td.in, td.out"), function (cell) {
+      return +cell.textContent.replace(/[^0-9.]/g, "");
+    }).concat(0));
+  }
+
+  // Old browsers do not keep equal rows in their order.
+  function ordered() {
+    return filed.map(function (row, place) {
+      return [isOn(bySize) ? -size(row) : !isOn(asTable) && +row.dataset.at || 0, place];
+    }).sort(function (a, b) { return a[0] - b[0] || a[1] - b[1]; }).map(function (pair) { return filed[pair[1]]; });
+  }
+
+  function arrange(rows) {
+    if (rows.some(function (row, place) { return body.rows[place] !== row; })) rows.forEach(function (row) { body.append(row); });
+  }
+
+  function draw() {
+    var rows = ordered(), book = finer.querySelector("[aria-current]"), names = book ? [book.dataset.group] : [], shown = 0, day;
+    bill.id = isOn(asTable) ? "" : "bill";
+    bill.parentNode.classList.toggle("tabled", isOn(asTable));
+    arrange(rows);
+    rows.forEach(function (row) {
+      row.classList.toggle("off", !row.matches(only));
+      row.classList.toggle("away", only === ALL && !book && row.matches(".kept, .moved") && !row.matches(":target, .found"));
+      if (row.matches(".off, .other, .away")) return row.classList.remove("first");
+      row.classList.toggle("first", Boolean(row.dataset.day) && row.dataset.day !== day);
+      day = row.dataset.day;
+      shown++;
+    });
+    each("[data-only]", function (button) {
+      button.setAttribute("aria-pressed", button.dataset.only === only && !(book && only === ALL));
+      if (isOn(button) && only !== ALL) names.push((button.querySelector(".t b") || button.firstChild).textContent);
+      if (button.matches(".row")) button.hidden = !isOn(button) && (only !== ALL || Boolean(book));
+    });
+    count.textContent = names.length ? _("只看{names}：{count} 条", { names: names.join(_("，")), count: shown }) : "";
+    table.dispatchEvent(new Event("sifted"));
+  }
+
+  function showAll() {
+    only = ALL;
+    each(".finer [aria-current]", function (book) { book.click(); });
+  }
+
+  // A link to a row wins over filters and folds.
+  function arrive() {
+    var row = body.querySelector("tr:target") || /^#r/.test(location.hash) && body.querySelector(".found");
+    if (!row) return;
+    if (row.matches(".off, .other")) showAll();
+    draw();
+    while (row.hidden) table.nextElementSibling.click();
+    row.scrollIntoView({ block: "center" });
+  }
+
+  // The item's page lists the months, so that a new one changes no older page.
+  function periods(link) {
+    var list = make("nav", "", link.parentNode, "periods");
+    list.setAttribute("aria-label", link.textContent);
+    list.hidden = true;
+    link.addEventListener("click", function (event) {
+      event.preventDefault();
+      link.setAttribute("aria-expanded", list.hidden);
+      list.hidden = !list.hidden;
+      if (!list.firstChild) fetch(link.href).then(function (answer) { return answer.text(); }).then(function (text) {
+        list.textContent = "";
+        new DOMParser().parseFromString(text, "text/html").getElementById("periods").querySelectorAll("a").forEach(function (line) {
+          var address = new URL(line.getAttribute("href"), link.href);
+          if (address.pathname === link.pathname) return; // a period without a page
+          line.querySelectorAll("small, .chip").forEach(function (note) { note.remove(); });
+          var month = make("a", line.textContent.replace(link.dataset.periods, "").replace(/^[\s,:]+|[\s,:]+$/g, ""), list, "btn");
+          month.href = address;
+          if (address.pathname === location.pathname) month.setAttribute("aria-current", "page");
+        });
+      }).catch(function () { location.href = link.href; });
+    });
+  }
+
+  each("[data-only]", function (button) {
+    button.addEventListener("click", function () {
+      only = isOn(button) ? ALL : button.dataset.only;
+      if (button.dataset.only === ALL) showAll();
+      draw();
+      var top = bill.getBoundingClientRect().top;
+      if (top < 0 || top > innerHeight * .6) bill.scrollIntoView();
+    });
+    // A fold hides no correction and no reply.
+    if (button.matches(".row")) each("tr" + button.dataset.only + " .due[data-mark]", function (mark) {
+      if (!Array.from(button.firstChild.children).some(mark.isEqualNode, mark)) button.firstChild.append(mark.cloneNode());
+    });
+  });
+  each(".sift [aria-expanded]", function (button) {
+    button.addEventListener("click", function () { button.setAttribute("aria-expanded", finer.classList.toggle("open")); });
+  });
+  filed.forEach(function (row, place) { row.dataset.r = place + 1; }); // search finds a row by its place in the file
+  each("[data-periods]", periods);
+  finer.addEventListener("click", draw);
+  count.setAttribute("role", "status");
+  table.before(count);
+  window.addEventListener("hashchange", arrive);
+  document.addEventListener("click", function (event) { // the same link again changes no address
+    if ((event.target.closest("a") || {}).href === location.href && !event.defaultPrevented) arrive();
+  });
+  window.addEventListener("beforeprint", function () { arrange(filed); });
+  window.addEventListener("afterprint", draw);
+  draw();
+  arrive();
+})();

@@ -1,0 +1,122 @@
+"""Sorts the rows of a ledger of money into a bill: by day, under bars, or folded away.
+
+The table keeps the order of its file, in which the balances run. A row's classes say the rest: money "came"
+or "went", is "apart" from income and spending, or belongs to bar "k0"; "kept" and "moved" rows are folded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from decimal import Decimal
+from itertools import compress
+from typing import Any
+
+from generator._internal.checks.arithmetic.balances import RunningBalance
+from generator._internal.checks.receipt_checks import receipts_of
+from generator._internal.messages import _, translate_term
+from generator._internal.model.table import ZERO, Table, known_sum
+from generator._internal.site.answers.ledger_payments import payments_of
+from generator._internal.site.answers.named_persons import names_somebody
+from generator._internal.site.ledger_summary import LedgerSummary, category_labels
+from generator._internal.site.parts.number_text import amount, day_beside, in_unit
+from generator._internal.site.templating.escaping import escape_html
+from generator._internal.site.village_data import VillageData
+from generator._internal.site.year.bill_parts import BillRow, category_name, share_of
+from generator._internal.site.year.ledger_icons import icon_of
+
+# More would push the first payment off a small phone's first screen.
+_BARS = 4
+
+
+class BillRows:
+    """``bars`` add up to the spending, or without any to the income. ``folds`` are by their rows' class."""
+
+    def __init__(self, summary: LedgerSummary, table: Table) -> None:
+        item = summary.resource.item
+        check = item.check(RunningBalance) or RunningBalance()
+        self._summary, self._table, self._ledger = summary, table, check.ledger(summary.resource.table)
+        self._moves = check.transfer_rows(table)
+        self._classes = [
+            f"i-{'swap' if is_move else icon_of(category)}{' came' if came else ''}{' went' if went else ''}"
+            f"{' apart' if is_move or category in item.natures else ''}"
+            for category, is_move, came, went in zip(
+                self._column("category"), self._moves, self._ledger.income, self._ledger.expense, strict=True
+            )
+        ]
+        self._folded: set[int] = set()
+        self.bars = tuple(self._bars())
+        self.folds = dict(self._folds()) if self.bars else {}
+
+    def _column(self, role: str) -> Sequence[Any]:
+        return self._table.values.get(self._table.schema.name_of(role) or "", [None] * len(self._table))
+
+    def _bars(self) -> Iterator[BillRow]:
+        side, tone = ("expense", "out") if self._summary.expense_count else ("income", "in")
+        amounts, schema = self._column(side), self._table.schema
+        counted = [row for row, value in enumerate(amounts) if value and "apart" not in self._classes[row]]
+        names = category_labels(self._summary.resource, side)
+        unstated = ("", *(field.default for field in schema.fields if field.role == "category"))
+        if all(names[row] in unstated for row in counted):
+            names = list(self._column("lead"))
+        sums: dict[str, Decimal] = {}
+        for row in counted:
+            sums[names[row]] = sums.get(names[row], ZERO) + amounts[row]
+        ranks = {name: rank for rank, name in enumerate(sorted(sums, key=sums.__getitem__, reverse=True))}
+        for row in counted:
+            self._classes[row] += f" k{min(ranks[names[row]], _BARS - 1)}"
+        bars = [(category_name(name), sums[name]) for name in ranks]
+        if len(rest := [value for _name, value in bars[_BARS - 1 :]]) > 1:
+            bars[_BARS - 1 :] = [(_("其余 {count} 项").format(count=len(rest)), sum(rest, ZERO))]
+        for name, value in bars:
+            yield BillRow(name, amount(value), share_of(value, max(one for _name, one in bars)), tone)
+
+    def _folds(self) -> Iterator[tuple[str, BillRow]]:
+        came, went, unit = self._ledger.income, self._ledger.expense, self._summary.unit
+        if kept := [rows[0] for rows in self._ledger.rows.values() if not (came[rows[0]] or went[rows[0]])]:
+            names = {self._column("lead")[row] for row in kept}
+            name = translate_term(names.pop()) if len(names) == 1 and all(names) else _("期初")
+            label = _("{name}，{count} 个账户").format(name=name, count=len(kept))
+            total = known_sum(self._ledger.balance[row] for row in kept)
+            figure = "" if total is None else in_unit(amount(total), unit)
+            yield self._fold(kept, "kept"), BillRow(label if kept[1:] else name, figure)
+        moved = list(compress(range(len(came)), self._moves))
+        sent = [went[row] for row in moved if went[row]]
+        # Money that left for an account outside this ledger stays in sight.
+        if sent and sum(sent) == sum(came[row] for row in moved):
+            label = _("内部转账 {count} 笔").format(count=len(sent))
+            figure = _("{amount}，不计收支").format(amount=in_unit(amount(sum(sent, ZERO)), unit))
+            yield self._fold(moved, "moved"), BillRow(label, figure)
+
+    def _fold(self, rows: Sequence[int], name: str) -> str:
+        self._folded.update(rows)
+        for row in rows:
+            self._classes[row] += f" {name} away"
+        return name
+
+    def marks(self, village_data: VillageData, replied: Iterable[int]) -> Iterator[tuple[int, str]]:
+        """Yield rows with the HTML of a mark beside their name."""
+        resource = self._summary.resource
+        marks = [(row, "ok", _("有票据")) for row in receipts_of(self._table)]
+        marks += ((row, "due", _("有答复")) for row in replied)
+        marks += ((row, "", _("不计收支")) for row, names in enumerate(self._classes) if "apart" in names)
+        marks += (
+            (one.row, "due", one.caution) for one in payments_of(village_data, [resource]) if one.refunded
+        )
+        for row, tone, text in marks:
+            yield row, f'<span class="chip {tone}" data-mark="{escape_html(text)}"></span>'
+
+    def attributes(self) -> Iterator[str]:
+        """Yield the attributes of each row; "data-at" ranks the days of a file that has them out of order."""
+        days, period = self._column("date"), self._summary.resource.period
+        ordered = sorted(filter(None, days))
+        is_ordered, last = ordered == list(days), None
+        dated = {
+            day: f' data-day="{escape_html(day_beside(day, period.end.year))}"'
+            + ("" if is_ordered else f' data-at="{rank}"')
+            for rank, day in enumerate(dict.fromkeys(ordered))
+        }
+        for row, (day, label) in enumerate(zip(days, self._column("lead"), strict=True)):
+            first = " first" if day != last and row not in self._folded else ""
+            last = day if first else last
+            names = " data-names" if not label or names_somebody(label) else ""
+            yield f' class="{self._classes[row]}{first}"{dated.get(day, "")}{names}'

@@ -1,0 +1,193 @@
+"""A month's bill on a small phone: the first screen, filters, folds, links to rows, and sharing one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from tests.support.browser.browsing import hosted
+from tests.support.browser.passing_on import WATCH_PEN, shared
+from tests.support.build.sample_site import build
+from tests.support.git.recording import Records
+from tests.support.languages import speak
+from tests.support.pages.drawing import TOWNSHIP, VILLAGE
+from tests.support.sample import copy_sample
+
+SCREEN = {"width": 360, "height": 700}
+SEPTEMBER, MIXED, LONG = "qingshi/finance/2026-09/", "liuhe/finance/2026-08/", "liuhe/finance/2026-09/"
+HEAD = "日期,摘要,账户,类别,收入,支出\n"
+BY_ACCOUNT = """\
+2026-08-01,上月结转,银行,上月结转,90000,
+2026-08-05,付王建国修渠款,银行,维修养护,,800
+2026-08-20,还借款,银行,归还借款,,5000
+2026-08-01,上月结转,现金,上月结转,500,
+2026-08-03,买纸,现金,办公费,,30
+2026-08-05,退回买纸款,现金,办公费,,-30
+"""
+SEEN = "rows => rows.filter(row => row.offsetHeight > 9).map(row => row.id)"
+
+
+def bill_county(root: Path) -> Path:
+    """Return a demonstration in two languages whose September was corrected, with two odd months beside."""
+    speak(copy_sample(root, "qingxi/qingshi", items=("finance", "petitions")), "zh-Hans", "en")
+    records, file = Records(root), "content/qingxi/qingshi/finance/2026-09.csv"
+    right = (root / file).read_text("utf-8")
+    (root / file).unlink()
+    records.write(file, right.replace("公厕疏通", "公厕清扫"))
+    records.write("content/yunxi/township.yaml", TOWNSHIP)
+    records.write("content/yunxi/liuhe/village.yaml", VILLAGE)
+    records.write("content/yunxi/liuhe/finance/2026-08.csv", HEAD + BY_ACCOUNT)
+    kinds = (["办公费,,2"] * 9 + ["租赁收入,7,"]) * 300
+    rows = (f"2026-09-{n // 100 + 1:02},第 {n} 笔,银行,{kind}\n" for n, kind in enumerate(kinds))
+    records.write("content/yunxi/liuhe/finance/2026-09.csv", HEAD + "".join(rows))
+    records.commit("2026-10-01")
+    records.write(file, right)
+    records.commit("2026-10-18", "更正\n\n更正原因: 摘要写错\n")
+    return root
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    root = bill_county(tmp_path_factory.mktemp("bill") / "county")
+    build(root)
+    with hosted(root / "site") as base:
+        yield base
+
+
+@pytest.fixture
+def page(browser: Browser, address: str) -> Iterator[Page]:
+    with browser.new_context(viewport=SCREEN, base_url=address, service_workers="block") as context:
+        context.add_init_script(WATCH_PEN)
+        yield context.new_page()
+
+
+def visit(page: Page, url: str) -> None:
+    page.goto(url)
+    page.locator(".entries > [role=status]").wait_for(state="attached")
+
+
+def press(page: Page, words: str) -> None:
+    page.locator(".month button", has_text=words).first.click()
+
+
+def seen(page: Page) -> list[str]:
+    return list(page.locator(".entries tbody tr").evaluate_all(SEEN))
+
+
+def total(page: Page, side: str) -> Decimal:
+    cells = page.locator(f".entries td.{side}:visible").all_text_contents()
+    return sum((Decimal(cell.replace(",", "")) for cell in cells), Decimal(0))
+
+
+def test_the_first_payment_of_a_corrected_month_begins_on_the_first_screen(page: Page):
+    visit(page, SEPTEMBER)
+
+    assert seen(page)[0] == "n005"
+    for part in (".cw-demo", ".cw-tongues", "a[href='#corrections']", ".where button >> nth=3", "#n005"):
+        assert 0 < page.locator(part).first.bounding_box()["y"] < SCREEN["height"], part
+
+
+def test_rows_are_marked_for_a_receipt_a_reply_and_a_correction(page: Page):
+    visit(page, SEPTEMBER)
+    marks = page.locator(":is(#n018, #n019, #n026) [data-mark]:visible")
+
+    assert [mark.get_attribute("data-mark") for mark in marks.all()] == ["更正过 1 次", "有票据", "有答复"]
+
+
+def test_the_rows_of_each_side_and_of_each_bar_add_up_to_its_figure(page: Page):
+    visit(page, SEPTEMBER)
+    for name, side in (("支出", "out"), ("收入", "in")):
+        press(page, name)
+        assert f"{total(page, side):,} 元" in page.locator(".side", has_text=name).inner_text()
+    for bar in page.locator(".where button").all():
+        bar.click()
+        assert f"{total(page, 'out'):,}" == bar.locator("b").inner_text()
+
+
+def test_openings_and_transfers_are_one_tap_away(page: Page):
+    visit(page, SEPTEMBER)
+    press(page, "上月结转，4 个账户")
+    assert seen(page) == ["n001", "n002", "n003", "n004"]
+    press(page, "全部")
+    assert len(seen(page)) == 36
+    press(page, "内部转账 1 笔")
+    assert seen(page) == ["n016", "n017"]
+
+
+def test_a_link_shows_a_row_that_is_folded_or_filtered_out(page: Page):
+    visit(page, f"{SEPTEMBER}#r16")
+    assert "n016" in seen(page)
+    press(page, "筛选")
+    for hiding in ("[data-group='村委会']", ".sift >> text=收入"):
+        page.locator(hiding).click()
+        assert "n026" not in seen(page)
+        page.locator("[data-largest] a").first.click()
+        expect(page.locator("#n026.open")).to_be_in_viewport()
+
+
+def test_the_table_is_whole_for_a_screen_reader_on_paper_and_without_script(page: Page, browser: Browser):
+    visit(page, SEPTEMBER)
+    filed = [f"n{number:03}" for number in range(1, 43)]
+    assert page.locator("#bill tbody").get_by_role("cell").count() == 42 * 12
+    press(page, "收入")
+    page.emulate_media(media="print")
+    assert seen(page) == filed
+    with browser.new_context(viewport=SCREEN, java_script_enabled=False) as context:
+        plain = context.new_page()
+        plain.goto(page.url)
+        assert seen(plain) == filed
+
+
+def test_a_file_in_order_of_accounts_is_read_by_day_by_size_or_as_it_is(page: Page):
+    visit(page, MIXED)
+    assert seen(page) == ["n005", "n002", "n006", "n003"]
+    assert page.locator("tr.first").evaluate_all(SEEN) == ["n005", "n002", "n003"]
+    press(page, "筛选")
+    press(page, "从大到小")
+    assert seen(page) == ["n003", "n002", "n005", "n006"]
+    press(page, "从大到小")
+    press(page, "看整张表")
+    assert seen(page) == [f"n00{number}" for number in range(1, 7)]
+
+
+def test_three_thousand_rows_are_filtered_whole_and_drawn_in_parts(page: Page):
+    visit(page, LONG)
+    press(page, "收入")
+
+    assert page.locator(".where b").all_inner_texts() == ["5,400.00"]
+    assert len(seen(page)) == 100
+    assert page.locator("button.more").inner_text() == "已显示 100 条，共 300 条，再看 100 条"
+
+
+def test_any_month_is_offered_in_place(page: Page):
+    visit(page, "qingshi/finance/2026-01/")
+    page.get_by_role("link", name="换月份").click()
+    page.locator(".periods").get_by_role("link", name="2026年9月", exact=True).click()
+
+    page.wait_for_url(f"**/{SEPTEMBER}")
+
+
+def test_an_open_row_is_shared_with_its_own_address(page: Page):
+    visit(page, SEPTEMBER)
+    page.locator("#n026 summary").first.click()
+    picture, text = shared(page)
+
+    assert picture.misfits == [] and picture.address.endswith(f"{SEPTEMBER}#n026")
+    for words in ("三组道路硬化第二次付款", "支出12,000.00元", "2026年9月18日"):
+        assert words in picture.words and words in text.replace(" ", "")
+    assert "账上" not in text
+
+
+@pytest.mark.parametrize(
+    ("row", "told", "untold"),
+    [("n002", "支出 800.00 元", "王"), ("n003", "不计收支", "支出"), ("n005", "退回或冲销 30 元", "800")],
+)
+def test_a_shared_row_names_nobody_and_keeps_its_caveat(page: Page, row: str, told: str, untold: str):
+    visit(page, f"{MIXED}#{row}")
+    picture, text = shared(page)
+
+    assert told in text and untold not in text + picture.words

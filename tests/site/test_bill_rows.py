@@ -1,0 +1,76 @@
+"""A month's bill: its bars add up, and it folds only what is no payment."""
+
+from __future__ import annotations
+
+from generator._internal.site.renderer import Renderer
+from generator._internal.site.village.village_site import record_site
+from tests.support.pages.drawing import SmallCounty
+from tests.support.pages.parsing import Parsed, squeeze
+
+HEAD = "日期,摘要,账户,类别,收入,支出\n"
+OPENINGS = ("01,上月结转,银行,上月结转,9000,", "01,上月结转,现金,上月结转,500,")
+
+
+def first_page(county: SmallCounty) -> str:
+    book = county.book()
+    return record_site(book, Renderer(county.root / "theme"), book.items["finance"][0]).pages[0].content
+
+
+def bill(county: SmallCounty, *rows: str, head: str = HEAD) -> Parsed:
+    county.put("finance/2026-06.csv", head + "".join(f"2026-06-{row}\n" for row in rows))
+    return Parsed(first_page(county))
+
+
+def bars_and_folds(page: Parsed) -> list[str]:
+    return [squeeze(text) for text in page.texts("button") if text not in ("全部", "支出", "收入", "筛选")]
+
+
+def test_the_bars_add_up_to_the_spending_with_a_refund_and_without_loans_or_transfers(county: SmallCounty):
+    page = bill(
+        county,
+        *OPENINGS,
+        "02,修路,银行,工程建设,,900",
+        "03,买纸,银行,办公费,,300",
+        "04,电费,银行,水电费,,200",
+        "05,清运,银行,环境卫生,,100",
+        "06,退回上月培训费,银行,会议学习,,-30",
+        "07,还借款,银行,归还借款,,5000",
+        "08,取现,银行,内部转账,,700",
+        "08,取现,现金,内部转账,700,",
+    )
+
+    assert "支出1,470.00元" in squeeze(page.text)
+    assert bars_and_folds(page) == [
+        *("工程建设900.00", "办公费300.00", "水电费200.00", "其余2项70.00"),
+        *("上月结转，2个账户9,500.00元", "内部转账1笔700.00元，不计收支"),
+    ]
+    assert page.values("data-mark") == ["不计收支"] * 3
+
+
+def test_without_categories_the_bars_are_the_payments_themselves(county: SmallCounty):
+    page = bill(county, "02,买纸,,30", "03,修渠,,500", "04,买纸,,20", head="日期,摘要,收入,支出\n")
+
+    assert bars_and_folds(page) == ["修渠500.00", "买纸50.00"]
+
+
+def test_a_month_without_spending_shows_its_income_and_folds_no_transfer_that_left(county: SmallCounty):
+    page = bill(county, OPENINGS[0], "02,收租,银行,租赁收入,400,", "03,转专户,银行,内部转账,,700")
+
+    assert "钱从哪来" in page.texts("h2")
+    assert bars_and_folds(page) == ["租赁收入400.00", "上月结转9,000.00元"]
+
+
+def test_a_month_without_entries_has_nothing_to_filter_or_fold(county: SmallCounty):
+    page = bill(county, *OPENINGS)
+
+    assert page.texts("button") == [] and "away" not in " ".join(page.values("class"))
+
+
+def test_a_new_month_leaves_the_page_before_last_as_it_was(county: SmallCounty):
+    bill(county, *OPENINGS)
+    pages = []
+    for month in ("2026-07", "2026-08"):
+        county.put(f"finance/{month}.csv", f"{HEAD}{month}-03,买纸,银行,办公费,,30\n")
+        pages.append(first_page(county))
+
+    assert "换月份" in pages[0] and pages[0] == pages[1]
