@@ -6,15 +6,16 @@ MAKEFLAGS += --no-print-directory
 PORT ?= 8000
 python := .venv/bin/python
 
-site: ## build the site into site/
+site: ## replay the sample's history in build/demo, and build its site into site/
 	@sh scripts/setup.sh run
-	.venv/bin/cunwu build
+	$(python) scripts/demo.py
 	@echo "The site is in site/. To look at it: make serve"
 	@echo "  (or: $(python) -m http.server -d site --bind 127.0.0.1 $(PORT), then open http://127.0.0.1:$(PORT)/)"
 	@echo "网站已生成在 site/ 目录。运行 make serve，然后用浏览器打开 http://127.0.0.1:$(PORT)/"
 
-serve: site ## build the site and show it on this machine
-	$(python) -m http.server -d site --bind 127.0.0.1 $(PORT)
+serve: ## build the site, and show it and the audit site on this machine
+	@sh scripts/setup.sh run
+	$(python) scripts/demo.py --port $(PORT)
 
 desk: ## try the county's desk on the sample county, with an account for each role
 	@sh scripts/setup.sh run

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.build.light import build
+from tests.support.counties import changed
 from tests.support.git.recording import Records
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of, every_block
 from tests.support.pages.parsing import Parsed
@@ -47,6 +48,7 @@ def leave_one_village(county: Path) -> None:
         shutil.rmtree(county / folder / "baiyun")
         shutil.rmtree(county / folder / "qingxi/zhuyuan")
         shutil.rmtree(county / folder / "yunling")
+    changed(county, "site_config/county.yaml", ("\nlanguages:", "\n# languages:"))
     for other in (county / "content/qingxi/qingshi").iterdir():
         if other.is_dir() and other.name != "finance":
             shutil.rmtree(other)

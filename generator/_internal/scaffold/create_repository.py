@@ -25,6 +25,7 @@ from generator._internal.scaffold.editor_schemas import editor_files
 from generator._internal.scaffold.engine_lock import FILE as LOCK
 from generator._internal.scaffold.engine_lock import lock_of
 from generator._internal.scaffold.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
+from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.template_files import (
     current_files,
     locked_packages,
@@ -157,12 +158,24 @@ def create_repository(root: Path, files: Mapping[str, bytes], message: str, driv
     ``driver`` are the commands of git's diff driver for tables. Raises SetupError where git fails. After any
     failure the new files are removed, so that the next try finds an empty folder.
     """
+    with _guarded_repository(root, files, driver):
+        return init_repository(root, tuple(files), message)
+
+
+def create_sample_repository(root: Path, files: Mapping[str, bytes], driver: tuple[str, str]) -> str:
+    """Do as ``create_repository`` does, with the sample's history in the place of one commit."""
+    with _guarded_repository(root, files, driver):
+        return replay_sample(root, files)
+
+
+@contextmanager
+def _guarded_repository(root: Path, files: Mapping[str, bytes], driver: tuple[str, str]) -> Iterator[None]:
     with _undone_on_failure(root):
         write_repository_files(root, files)
         init_repository(root)
         install_hooks(root, is_server=False, force=False)
         install_driver(root, *driver)
-        return init_repository(root, tuple(files), message)
+        yield
 
 
 @contextmanager

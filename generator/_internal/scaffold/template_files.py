@@ -38,7 +38,8 @@ _PACKAGES = Path("requirements") / "run.lock"
 _COMMENT = "#"
 # What a server's hook runs: its path outlasts upgrades.
 PUBLISH_SCRIPT = PACKAGE_FOLDER / "scaffold/files/publish.sh"
-_SAMPLE = ("content", "content_private", "site_config/county.yaml", "site_config/demo_receipts")
+_SETTINGS = "site_config/county.yaml"
+_SAMPLE = ("content", "content_private", _SETTINGS, "site_config/demo_receipts")
 
 
 def shipped_folder() -> Path:
@@ -77,11 +78,14 @@ def locked_packages() -> str:
     )
 
 
-def sample_files() -> dict[str, bytes]:
-    """Return the records and settings of the made-up county, by path."""
-    if not (shipped_folder() / "content").is_dir():
+def sample_files(folder: Path | None = None) -> dict[str, bytes]:
+    """Return the records and settings of the made-up county, the shipped one or that in ``folder``."""
+    folder = folder or shipped_folder()
+    if not (folder / "content").is_dir():
         raise SetupError(_("县的仓库里带的程序没有演示数据。请用完整的安装包"))
-    return {name: path.read_bytes() for name, path in files_below(shipped_folder(), _SAMPLE).items()}
+    files = {name: path.read_bytes() for name, path in files_below(folder, _SAMPLE).items()}
+    # The English edition doubles a build, so it is off where the records are built in place, as by the tests.
+    return files | {_SETTINGS: files.get(_SETTINGS, b"").replace(b"\n# languages:", b"\nlanguages:")}
 
 
 def template_text(name: str) -> str:

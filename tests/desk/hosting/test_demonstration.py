@@ -14,7 +14,7 @@ from tests.support.browser.web_servers import free_port
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import Desk
 from tests.support.desk.running import Visitor, running, wait_until
-from tests.support.sample import ROOT, lean_sample
+from tests.support.sample import ROOT, lean_sample, tree
 from tests.support.soak import with_soak
 
 ROLES = {
@@ -33,7 +33,7 @@ def started(home: Path) -> list[str | Path]:
 
 def addresses(said: Path) -> tuple[str, str]:
     wait_until(lambda: "填报台已经打开" in said.read_text("utf-8"), said)
-    site, desk = re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8"))
+    _audit, site, desk = re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8"))
     return site, desk
 
 
@@ -48,7 +48,10 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
         assert "yanshi-kouling" in Visitor(desk).get("/sign-in").text
         for name, label in ROLES.items():
             assert f"· {label}</a>" in Visitor(desk).post("/sign-in", demo=name).text
-        assert "青石村" in Visitor(site).get("/qingshi/").text
+        assert "580元" in Visitor(site).get("/qingshi/corrections/").text
+        audit = Visitor(re.findall(r"审计页在 (\S+)/", said.read_text("utf-8"))[0])
+        assert "580元" in audit.get("/corrections/").text
+        assert audit.get("/").text.encode() not in tree(home / "www").values()
         assert list((home / "server/county-desk/clones/county-private/content").rglob("*.csv"))
 
     with running(command, said, env=os.environ | {"TZ": "UTC"}):

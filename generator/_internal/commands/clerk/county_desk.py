@@ -59,7 +59,7 @@ def serve_county_desk(
             trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto"},
         )
     except OSError:
-        raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
+        raise SetupError(_("端口 {port} 用不了，多半是填报台或网站已经在运行").format(port=port)) from None
     # Only now: the port shows that no other desk is working in the clones.
     context.start_publishing()
     if problem := retire_unused_keys(context):

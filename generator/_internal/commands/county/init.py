@@ -28,6 +28,7 @@ from generator._internal.scaffold.create_repository import (
     county_files,
     create_private_repository,
     create_repository,
+    create_sample_repository,
     require_empty,
     with_setting,
 )
@@ -114,7 +115,6 @@ def init(
     private_setting = _setting_path(private_folder / "content", folder)
     if answers is not None:
         create_private_repository(private_folder)
-    message = _("建立{county}的公开仓库").format(county=answers.name if answers else _("演示县"))
     files = county_files(answers, engine, private_setting)
     if site_url:
         files[SETTINGS] = with_setting(files[SETTINGS], "site_url", site_url)
@@ -122,7 +122,11 @@ def init(
         files[wheel.path] = wheel.content
     if administrator:
         files[PEOPLE] = with_administrator(files[PEOPLE], administrator)
-    commit = create_repository(folder, files, message, driver_commands(folder))
+    if answers is None:
+        commit = create_sample_repository(folder, files, driver_commands(folder))
+    else:
+        message = _("建立{county}的公开仓库").format(county=answers.name)
+        commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)
     click.echo(

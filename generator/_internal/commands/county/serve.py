@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from contextlib import nullcontext
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -30,8 +31,9 @@ if TYPE_CHECKING:
 def serve(root: Path, as_of: date | None, port: int) -> None:
     """Build, serve on the loopback address, and build again when a watched file changes."""
     from generator._internal.site.mkdocs.live_reload import serve_and_reload as serve_output
+    from generator._internal.system.loopback_server import serving_audit_site
 
-    site = BuildPaths.below(root).site
+    paths = BuildPaths.below(root)
 
     def preview() -> BuiltCounty:
         county = build_preview(root, as_of=as_of)
@@ -48,7 +50,8 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
 
     sources = preview().sources
     click.echo(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
-    serve_output(site, sources, rebuild, ("127.0.0.1", port))
+    with serving_audit_site(paths.audit, click.echo) if load_settings(root).is_demo else nullcontext():
+        serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 
 
 def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None = None) -> BuiltCounty:

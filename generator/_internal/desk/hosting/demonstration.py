@@ -7,24 +7,23 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
-from functools import partial
-from http.server import SimpleHTTPRequestHandler
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.config.settings import Settings, load_settings
 from generator._internal.desk.accounts.account import AccountRole, AccountState
 from generator._internal.desk.hosting.desk_clones import has_clones
-from generator._internal.desk.hosting.server_link import link_to_server, serving
+from generator._internal.desk.hosting.server_link import link_to_server
 from generator._internal.desk.web.access_control import AccessControl, free_port
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.county.county_desk import CountyDesk
 from generator._internal.desk.web.county.supervisor_keys import new_key
 from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import commit_new_files, init_repository
-from generator._internal.git.run_git import git_output
+from generator._internal.git.run_git import git_output, git_text
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
@@ -33,7 +32,7 @@ from generator._internal.publish.releases.release_folders import CURRENT
 from generator._internal.scaffold.create_repository import (
     EngineVersion,
     county_files,
-    create_repository,
+    create_sample_repository,
     with_setting,
     write_repository_files,
 )
@@ -42,6 +41,7 @@ from generator._internal.scaffold.template_files import shipped_folder
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.system.console import Console
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
+from generator._internal.system.loopback_server import serving_audit_site, serving_folder
 
 PASSWORD = "yanshi-kouling"  # noqa: S105 (the sign-in page shows it)
 _PLACES = {
@@ -101,20 +101,15 @@ def _serve(
 ) -> Iterator[Demonstration]:
     root, address = link_to_server(paths, paths.home, port, console), _address(port)
     settings = _require_demonstration(root)
-    with serving(urlsplit(settings.site_url).port or 0, partial(_SitePage, directory=str(target / CURRENT))):
+    work = Path(git_text(paths.repository, "config", "cunwu.work"))
+    with (
+        serving_folder(urlsplit(settings.site_url).port or 0, target / CURRENT),
+        serving_audit_site(BuildPaths.below(work).audit, console.say),
+    ):
         _make_accounts(root, paths.home, address, clock)
         console.say(_("公开的网站在 {address}").format(address=settings.site_url))
         console.say(_("演示账号在登录页上，点一下就进去；密码都是 {password}").format(password=PASSWORD))
         yield Demonstration(root, paths.home, port, address, target)
-
-
-class _SitePage(SimpleHTTPRequestHandler):
-    def end_headers(self) -> None:
-        self.send_header("Cache-Control", "no-store")
-        super().end_headers()
-
-    def log_message(self, format: str, *arguments: object) -> None:
-        """Log nothing."""
 
 
 def _address(port: int) -> str:
@@ -174,8 +169,7 @@ def _make_county(folder: Path, site_url: str) -> None:
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)
     init_repository(folder / "county-private", tuple(lists), _("建立不公开名单的仓库"))
-    message = _("建立{county}的公开仓库").format(county=_("演示县"))
-    create_repository(folder / "county", files, message, driver_commands(folder / "county"))
+    create_sample_repository(folder / "county", files, driver_commands(folder / "county"))
 
 
 def _run(*words: str | int | Path) -> None:

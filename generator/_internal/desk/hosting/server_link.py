@@ -5,10 +5,9 @@ from __future__ import annotations
 import sqlite3
 import threading
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from http import HTTPStatus
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
 from generator._internal.desk.accounts.database import FILE
@@ -21,6 +20,7 @@ from generator._internal.programs.run_program import run_program, run_while_aliv
 from generator._internal.server.desk_service import DeskPaths
 from generator._internal.server.web_server import notice_page
 from generator._internal.system.console import Console
+from generator._internal.system.loopback_server import serving
 
 _WAITING = N_("服务器还没有收到本县的记录，或者正在恢复。收到以后，填报台自己会打开；请过几分钟再刷新。")
 _POLL_SECONDS, _COMPARE_SECONDS, _RESTART_SECONDS = 2, 60, 60
@@ -39,21 +39,6 @@ def link_to_server(paths: DeskPaths, home_folder: Path, port: int, console: Cons
     threading.Thread(target=_keep_accounts, args=(paths, home_folder, problem, console), daemon=True).start()
     threading.Thread(target=_keep_standby, args=(paths,), daemon=True).start()
     return root
-
-
-@contextmanager
-def serving(port: int, handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[None]:
-    """Answer on the loopback ``port`` during the block; raises SetupError where it is taken."""
-    try:
-        server = ThreadingHTTPServer(("127.0.0.1", port), handler)
-    except OSError:
-        raise SetupError(_("端口 {port} 用不了，多半是填报台已经在运行").format(port=port)) from None
-    with server:
-        threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
-        try:
-            yield
-        finally:
-            server.shutdown()
 
 
 class _WaitingPage(BaseHTTPRequestHandler):

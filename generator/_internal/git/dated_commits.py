@@ -1,0 +1,48 @@
+"""Writes commits whose ids depend on nothing but their files, words and days."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date, datetime, time
+from pathlib import Path
+
+from generator._internal.git.run_git import git_output, git_text, run_git
+from generator._internal.model.frozen import frozen
+from generator._internal.model.publication_log import CHINA
+
+
+@frozen
+class DatedCommit:
+    """A commit to be made; ``files`` are those that it changes, None for one that it deletes."""
+
+    day: date
+    role: str
+    message: str
+    files: Mapping[str, bytes | None]
+
+
+def import_commits(root: Path, commits: Iterable[DatedCommit]) -> str:
+    """Add ``commits`` to the current branch, check the last out and return its id; no hook checks them."""
+    branch = git_text(root, "symbolic-ref", "HEAD")
+    head = git_output(root, "rev-parse", "--verify", "--quiet", "HEAD")
+    start = f"reset {branch}\nfrom {head}\n".encode() if head else b""
+    stream = b"".join(part for commit in commits for part in _commands(commit, branch))
+    run_git(root, "fast-import", "--quiet", content=start + stream)
+    run_git(root, "reset", "--quiet", "--hard")
+    return git_text(root, "rev-parse", "HEAD")
+
+
+def _commands(commit: DatedCommit, branch: str) -> Iterator[bytes]:
+    seconds = int(datetime.combine(commit.day, time(10), CHINA).timestamp())
+    yield f"commit {branch}\ncommitter {commit.role} <role@desk.invalid> {seconds} +0800\n".encode()
+    yield _counted(f"{commit.message}\n".encode())
+    for name, content in commit.files.items():
+        path = os.fsencode(json.dumps(name, ensure_ascii=False))
+        mode = b"755" if name.endswith(".sh") else b"644"
+        yield b"D %b\n" % path if content is None else b"M %b inline %b\n%b" % (mode, path, _counted(content))
+
+
+def _counted(content: bytes) -> bytes:
+    return b"data %d\n%b\n" % (len(content), content)

@@ -1,0 +1,50 @@
+"""Small web servers that only this machine can reach."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from functools import partial
+from http.server import BaseHTTPRequestHandler, SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+
+@contextmanager
+def serving(port: int, handler: Callable[..., BaseHTTPRequestHandler]) -> Iterator[str]:
+    """Answer on the loopback ``port`` (0: any) and yield the address; raises SetupError where it is taken."""
+    try:
+        server = ThreadingHTTPServer(("127.0.0.1", port), handler)
+    except OSError:
+        raise SetupError(_("端口 {port} 用不了，多半是填报台或网站已经在运行").format(port=port)) from None
+    with server:
+        threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()
+
+
+def serving_folder(port: int, folder: Path) -> AbstractContextManager[str]:
+    """Return ``serving`` for the files below ``folder``."""
+    return serving(port, partial(_SitePage, directory=str(folder)))
+
+
+@contextmanager
+def serving_audit_site(folder: Path, say: Callable[[str], None]) -> Iterator[None]:
+    """Serve a demonstration's audit site, without a password, on a port of its own, and say where."""
+    with serving_folder(0, folder) as address:
+        say(_("不公开的审计页在 {address}").format(address=address))
+        yield
+
+
+class _SitePage(SimpleHTTPRequestHandler):
+    def end_headers(self) -> None:
+        self.send_header("Cache-Control", "no-store")
+        super().end_headers()
+
+    def log_message(self, format: str, *arguments: object) -> None:
+        """Log nothing."""

@@ -1,0 +1,99 @@
+"""Build the sample county with its history, and with --port serve it:  make, make serve
+
+Run at the top of a checkout. The history is replayed in build/demo on every run; the pages go to site/ and
+site-audit/. The checkout's own repository is only read.
+"""
+
+from __future__ import annotations
+
+import argparse
+import gc
+import os
+import shutil
+import sys
+import threading
+import time
+from pathlib import Path
+
+import click
+
+from generator._internal.audit.builder.county_audit import AUDIT_STEP
+from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.commands.common_options import effective_date, show_progress
+from generator._internal.commands.county.build import print_report
+from generator._internal.config.settings import load_settings
+from generator._internal.git.dated_commits import DatedCommit, import_commits
+from generator._internal.git.queries import uncommitted_paths
+from generator._internal.git.run_git import try_git
+from generator._internal.model.finding import SetupError
+from generator._internal.scaffold.sample_history import replay_sample
+from generator._internal.scaffold.template_files import sample_files
+from generator._internal.system.disk_errors import problem_text
+from generator._internal.system.loopback_server import serving_audit_site, serving_folder
+from generator._internal.system.program_files import files_below
+
+SET_UP = ("schemas", "site_config", "mkdocs.yml", ".gitignore")
+
+
+def replay(checkout: Path, county: Path) -> None:
+    """Make ``county`` anew. A clone's uncommitted records come last, so that they show as corrections."""
+    today = effective_date(None, load_settings(checkout).as_of)
+    files = {name: path.read_bytes() for name, path in files_below(checkout, SET_UP).items()}
+    files |= sample_files(checkout)
+    edited = uncommitted_paths(checkout / "content", "content") if (checkout / ".git").exists() else []
+    edits = {name: files.pop(name, None) for name in edited}
+    for name in edited:
+        committed = try_git(checkout, "cat-file", "blob", f"HEAD:{name}")
+        if committed.returncode == 0:
+            files[name] = committed.stdout
+    if county.exists():
+        shutil.rmtree(county)
+    county.mkdir(parents=True)
+    replay_sample(county, files)
+    if edits:
+        import_commits(county, [DatedCommit(today, "报账员", "试改记录", edits)])
+    if (checkout / "receipts").is_dir():
+        shutil.copytree(checkout / "receipts", county / "receipts")
+
+
+def build(county: Path, paths: BuildPaths) -> bool:
+    """Build what changed, print the report, and return whether it has no error."""
+    started = time.monotonic()
+    report = run_build(
+        county,
+        paths,
+        as_of=lambda settings: effective_date(None, settings.as_of),
+        audit_step=AUDIT_STEP,
+        workers=os.cpu_count() or 1,
+        progress=show_progress,
+        notify=lambda text: click.echo(text, err=True),
+        today=effective_date(None, None),
+    )
+    print_report(report, time.monotonic() - started)
+    return not (report.failures or report.errors)
+
+
+def main() -> None:
+    """Replay, build and serve."""
+    gc.set_threshold(50_000)  # as the command line does
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--port", type=int)
+    port, checkout = parser.parse_args().port, Path.cwd()
+    county, paths = checkout / "build/demo", BuildPaths.below(checkout)
+    replay(checkout, county)
+    if not build(county, paths):
+        sys.exit(1)
+    if port is not None:
+        with serving_folder(port, paths.site) as address, serving_audit_site(paths.audit, click.echo):
+            click.echo(f"公开的网站在 {address} ，按 Ctrl+C 结束")
+            click.echo(f"Open {address} (in English: {address}en/). The first address is the audit site's.")
+            threading.Event().wait()
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except SetupError as error:
+        sys.exit(problem_text(error))
+    except KeyboardInterrupt:
+        sys.exit(130)

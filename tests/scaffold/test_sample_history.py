@@ -1,0 +1,109 @@
+"""The sample's replayed history, and the script that builds it for make."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from generator._internal.git.run_git import git_text
+from generator._internal.scaffold.sample_history import replay_sample
+from generator._internal.scaffold.template_files import current_files, sample_files
+from tests.support.cli import cunwu
+from tests.support.counties import changed, written
+from tests.support.desk.running import Visitor, running, wait_until
+from tests.support.git.plain_repository import Repository
+from tests.support.sample import ROOT, lean_sample, since_august, tree
+
+VILLAGE = "content/qingxi/qingshi"
+MAKE = (sys.executable, ROOT / "scripts/demo.py")
+FILES = current_files(()) | sample_files()
+
+
+@pytest.fixture(scope="module")
+def replayed(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    root = tmp_path_factory.mktemp("replayed")
+    replay_sample(root, FILES)
+    return root
+
+
+@pytest.fixture
+def checkout(tmp_path: Path) -> Path:
+    """Return one village with two ledgers, as an archive unpacks: without a repository."""
+    return since_august(lean_sample(tmp_path / "checkout", "finance"))
+
+
+def struck_out(page: str) -> list[str]:
+    return re.findall(r"<(?:del|s)\b[^>]*>([^<]*)", page)
+
+
+def test_the_history_ends_in_the_sample_as_it_is(replayed: Path):
+    assert {name: one for name, one in tree(replayed).items() if not name.startswith(".git/")} == FILES
+    assert git_text(replayed, "status", "--porcelain") == ""
+
+
+@pytest.mark.parametrize(
+    ("record", "days"),
+    [
+        ("finance/2025-10.csv", ["2025-11-10"]),
+        ("finance/2026-05.csv", ["2026-06-18", "2026-06-15"]),
+        ("finance/2026-09.csv", ["2026-10-16", "2026-10-12"]),
+        ("finance_plan/2026.csv", ["2026-10-12", "2026-01-22"]),
+    ],
+)
+def test_a_record_is_committed_when_it_was_posted_and_corrected(replayed: Path, record: str, days: list[str]):
+    assert git_text(replayed, "log", "--format=%cs", "--", f"{VILLAGE}/{record}").split() == days
+
+
+def test_a_diff_between_two_days_finds_the_latest_correction(replayed: Path):
+    assert "支出 580.00 → 850.00" in cunwu("diff", "2026-10-15", "2026-10-17", cwd=replayed).stdout
+
+
+def test_the_user_s_git_settings_change_no_commit(
+    replayed: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    settings = (
+        "[user]\nname = 甲\nemail = a@example.invalid\n[commit]\ngpgSign = true\n[core]\nautocrlf = true\n"
+        "[i18n]\ncommitEncoding = GBK\n[init]\ndefaultBranch = trunk\n"
+    )
+    monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(written(tmp_path, "settings", settings) / "settings"))
+    monkeypatch.setenv("GIT_DEFAULT_HASH", "sha256")
+    monkeypatch.setenv("TZ", "America/Lima")
+
+    assert replay_sample(tmp_path, FILES) == git_text(replayed, "rev-parse", "main")
+
+
+def test_an_archive_is_served_with_its_correction_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
+    said = tmp_path / "said"
+    with running([*MAKE, "--port", "0"], said, cwd=checkout):
+        wait_until(lambda: "Ctrl+C" in said.read_text("utf-8"), said)
+        audit, site = map(Visitor, re.findall(r"在 (http://127\.0\.0\.1:\d+)/", said.read_text("utf-8")))
+
+        for edition in ("", "/en"):
+            assert "580" in str(struck_out(site.get(f"{edition}/qingshi/finance/2026-09/").text))
+        assert re.search("580元.*850元", audit.get("/corrections/").text, re.DOTALL)
+        assert audit.get("/").text.encode() not in tree(checkout / "site").values()
+
+
+def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(checkout: Path):
+    def make() -> subprocess.CompletedProcess[str]:
+        return subprocess.run(MAKE, cwd=checkout, capture_output=True, text=True, check=False)
+
+    changed(checkout, "site_config/county.yaml", ("# languages:", "#"))
+    clone, pages = Repository(checkout), checkout / "site/qingshi/finance"
+    head = clone.commit("2026-12-01")
+    assert make().returncode == 0
+    changed(checkout, f"{VILLAGE}/finance/2026-09.csv", ("公厕疏通", "水沟疏通"))
+    (checkout / VILLAGE / "finance/2026-08.csv").unlink()
+    clone.write(f"{VILLAGE}/finance/2026-10.csv", "日期,摘要,收入,支出\n2026-10-08,修水渠,,不详\n")
+
+    done = make()
+
+    assert done.returncode == 1
+    assert f" {VILLAGE}/finance/2026-10.csv" in done.stderr
+    assert "公厕疏通" in str(struck_out((pages / "2026-09/index.html").read_text("utf-8")))
+    assert not list(pages.glob("2026-08/*.csv"))
+    assert clone.git("rev-parse", "--short", "HEAD") == head
