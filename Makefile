@@ -41,10 +41,10 @@ test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more 
 	@sh scripts/setup.sh system
 	$(call types_and_tests,-n 2 --tier system --durations 15)
 
-soak: ## the pipelines on real tools, the long tests, fuzzing, and every property with all its examples
+soak: ## the pipelines on real tools, a walk in WebKit, the long tests, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak
-	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/pipelines
-	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines
+	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/pipelines tests/end_to_end/test_webkit.py
+	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/pipelines --ignore tests/end_to_end/test_webkit.py
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test

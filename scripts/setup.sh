@@ -142,7 +142,13 @@ if [ "$kind" = system ]; then
     command -v rsync >/dev/null 2>&1 || missing="$missing rsync"
     [ -x /usr/sbin/sshd ] || missing="$missing openssh-server"
 fi
-[ -z "$soak" ] || command -v ip >/dev/null 2>&1 || missing="$missing iproute2"
+if [ -n "$soak" ]; then
+    command -v ip >/dev/null 2>&1 || missing="$missing iproute2"
+    # The engine of an iPhone's browsers, and a screen for it.
+    command -v WebKitWebDriver >/dev/null 2>&1 || missing="$missing webkit2gtk-driver"
+    command -v xvfb-run >/dev/null 2>&1 || missing="$missing xvfb"
+    command -v xauth >/dev/null 2>&1 || missing="$missing xauth"
+fi
 if venv_is_good; then
     make_venv=
 else
