@@ -11,6 +11,7 @@ _COMMENT = re.compile(r"/\*.*?\*/", re.DOTALL)
 _NEGATION = re.compile(r":not\([^()]*\)")
 _CLASS = re.compile(r"\.(-?[_a-zA-Z][\w-]*)")
 _VARIABLE = re.compile(r"var\(\s*(--[\w-]+)")
+_DEFINITION = re.compile(r"""(?<![^;\s])(--[\w-]+)\s*:(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^;])*;?""")
 _CLASSES = re.compile(r'class="([^"]*)"')
 _UNUSED_ATTRIBUTES = ("[dir=rtl]", "[data-md-scrolllock]", "[id=__comments]", '[src$="#')
 
@@ -53,15 +54,8 @@ def _without_variables(css: str, wanted: Container[str]) -> Iterator[str]:
             yield prelude
         elif prelude.startswith(("@media", "@supports")):
             yield f"{prelude}{{{''.join(_without_variables(body, wanted))}}}"
-        else:
-            lines = [line for line in _declarations(body) if _is_wanted(line, wanted)]
-            if lines:
-                yield f"{prelude}{{{';'.join(lines)}}}"
-
-
-def _is_wanted(declaration: str, wanted: Container[str]) -> bool:
-    name = declaration.partition(":")[0].strip()
-    return not name.startswith("--") or name in wanted
+        elif kept := _DEFINITION.sub(lambda found: found[0] if found[1] in wanted else "", body).strip("; "):
+            yield f"{prelude}{{{kept}}}"
 
 
 def _can_match(selector: str, classes: Container[str]) -> bool:
@@ -87,16 +81,6 @@ def _rules(css: str) -> Iterator[tuple[str, str | None]]:
             case ";" if depth == 0:
                 yield _COMMENT.sub("", css[start : token.end()]).strip(), None
                 start = token.end()
-
-
-def _declarations(body: str) -> Iterator[str]:
-    start = 0
-    for token in _TOKEN.finditer(body):
-        if token[0] == ";":
-            yield body[start : token.start()]
-            start = token.end()
-    if body[start:].strip():
-        yield body[start:]
 
 
 def _selectors(prelude: str) -> Iterator[str]:
