@@ -240,3 +240,20 @@ def test_the_way_to_another_language_is_big_enough_and_needs_no_script(site: Pat
         assert len(boxes) == 2 * len(LANGUAGES)
         assert all(box is not None and box["width"] >= 48 and box["height"] >= 48 for box in boxes)
         assert page.url == f"{address}en/qingshi/"
+
+
+def test_a_first_visit_keeps_its_own_language_for_reading_without_network(site: Path, browser: Browser):
+    sent: list[tuple[str, int]] = []
+    with browser.new_context() as context:
+        page = context.new_page()
+        with hosted(site, sent) as address:
+            page.goto(f"{address}en/qingshi/finance/")
+            page.wait_for_function("navigator.serviceWorker.controller !== null")
+        page.goto(f"{address}qingshi/calendar/")
+        words = page.locator('script[src*="words."]')
+
+        assert page.url.startswith(f"{address}en/offline/#")
+        assert words.evaluate("script => caches.match(script.src).then(Boolean)")
+    assert [
+        path for path, _size in sent if re.search("offline|words", path) and not re.search("[/.]en[/.]", path)
+    ] == []

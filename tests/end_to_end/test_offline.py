@@ -219,11 +219,16 @@ def test_a_host_that_does_not_answer_is_not_waited_for_longer_than_four_seconds(
     assert page.locator("h1").inner_text() == "2026年9月 财务收支"
 
 
-def test_listening_is_kept_before_any_tap_and_the_picture_from_its_first(phone: BrowserContext, address: str):
-    page = phone.pages[0]
+def test_listening_is_kept_from_the_second_visit_and_the_picture_from_its_first_tap(
+    phone: BrowserContext, address: str
+):
+    session = phone.new_cdp_session(phone.pages[0])
+    session.send("ServiceWorker.enable")
+    session.send("ServiceWorker.stopAllWorkers")
+    page = seen(phone, address, LEDGER)
     scripts = {url.removeprefix("assets/").partition(".")[0] for url in kept(page, address)}
     assert scripts >= {"panel", "points", "listen"}
 
-    page.get_by_role("button", name="发到群里").click()
+    page.locator(".cw-tabs [data-share]").click()
     page.get_by_role("dialog").wait_for()
     assert any(url.startswith("assets/picture.") for url in kept(page, address))

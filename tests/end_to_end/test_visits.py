@@ -33,6 +33,7 @@ KINDS = (
     "qingshi/election/2026-04-18/",
     "qingshi/village_rules/2026/",
 )
+REMEMBERED = "Object.keys(localStorage).some(key => key.startsWith('cunwuSeen'))"
 HEAVIEST = {HOME, "qingshi/search/", "qingshi/finance/2026-09/"}
 
 
@@ -58,6 +59,7 @@ def phone(browser: Browser) -> Iterator[BrowserContext]:
 def came_home(context: BrowserContext, address: str) -> Page:
     page = context.new_page()
     page.goto(address + HOME)
+    page.wait_for_function(REMEMBERED)
     page.wait_for_load_state("networkidle")
     return page
 
@@ -104,12 +106,20 @@ def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext,
     assert address + HOME in asked and address + TITLES not in asked
 
 
+def test_a_first_visit_asks_for_the_titles_only_after_the_page_is_painted(browser: Browser, address: str):
+    start = "name => performance.getEntriesByName(name)[0].startTime"
+    with browser.new_context(service_workers="block") as context:
+        page = came_home(context, address)
+
+        assert page.evaluate(start, "first-contentful-paint") < page.evaluate(start, address + TITLES)
+
+
 def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str):
     sent: list[str] = []
     phone.on("request", lambda request: sent.append(f"{request.method} {request.url} {request.post_data}"))
     page = came_home(phone, address)
 
-    assert page.evaluate("Object.keys(localStorage).some(key => key.startsWith('cunwuSeen'))")
+    assert page.evaluate(REMEMBERED)
     assert [line for line in sent if not line.startswith("GET ") or "?" in line] == []
     assert phone.cookies() == []
 
@@ -122,6 +132,8 @@ def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, 
         page.goto(address + url)
         page.evaluate("navigator.serviceWorker.ready")
         page.wait_for_function("navigator.serviceWorker.controller !== null")
+        if url == HOME:
+            page.wait_for_function(REMEMBERED)
         page.wait_for_load_state("networkidle")
         first = sum(size for _path, size in sent)
         assert 0 < first <= FIRST_VISIT, sent

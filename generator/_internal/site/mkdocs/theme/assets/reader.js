@@ -97,7 +97,11 @@
     var key = "cunwuSeen " + location.pathname, seen;
     try { seen = JSON.parse(localStorage.getItem(key)); } catch (refused) { return; }
     if (seen && seen.mark === box.dataset.mark) return;
-    fetch(box.dataset.changes).then(function (answer) { return answer.json(); }).then(function (found) {
+    // A first visit has nothing to show here, so its request waits until the page is on the screen.
+    new Promise(function (go) {
+      if (seen) go();
+      else requestAnimationFrame(function () { setTimeout(go, 500); });
+    }).then(function () { return fetch(box.dataset.changes); }).then(function (answer) { return answer.json(); }).then(function (found) {
       var now = {}, fresh = [], other = [];
       found.pages.forEach(function (page) {
         if (!page[2] && !page[3]) return;

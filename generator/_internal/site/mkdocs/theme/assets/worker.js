@@ -5,6 +5,8 @@ var SCOPE = new URL("./", self.location).href, OFFLINE = "offline/";
 var LANGUAGES = [""].concat(self.cunwuLanguages || []);
 var PATIENCE = 4000, DAYS = 30, STAMP = "x-cunwu-kept";
 var tidied = null; // once each time that the browser wakes the keeper
+// A first visit does not pay for 听 or for other languages: they come when used, or when a later visit wakes the keeper.
+var LATER = /^assets\/(panel|points|listen|words)\./, isFirstVisit = false;
 var PASSING = /<meta name="robots"/;
 
 function pathOf(url) {
@@ -89,14 +91,43 @@ function learnData(url, answer) {
   return answer.ok ? keep(PAGES, url, answer) : forget(url);
 }
 
+function bring(name, url, options) {
+  return fetch(url, options).then(function (answer) {
+    if (!answer.ok) throw new Error(url);
+    return keep(name, url, answer);
+  });
+}
+
+function bringMissing(name, url) {
+  return known(name, url).then(function (kept) { return kept || bring(name, url); });
+}
+
+function bringAssets() {
+  return Promise.all(self.cunwuAssets.map(function (path) {
+    if (!isFirstVisit || !LATER.test(path)) return bringMissing(ASSETS, SCOPE + path);
+    return bring(ASSETS, SCOPE + path, { cache: "only-if-cached", mode: "same-origin" }).catch(function () {});
+  }));
+}
+
+// The page that says, in the language of the path, that there is no network.
+function noticeOf(path) {
+  return SCOPE + LANGUAGES.filter(function (folder) { return path.indexOf(folder) === 0; }).pop() + OFFLINE;
+}
+
+function toNotice(path) {
+  var notices = [path].concat(LANGUAGES).map(noticeOf);
+  return Promise.all(notices.map(function (url) { return known(PAGES, url); })).then(function (kept) {
+    var url = notices[kept.findIndex(Boolean)];
+    return url ? Response.redirect(url + "#from=" + encodeURIComponent(path)) : Response.error();
+  });
+}
+
 self.addEventListener("install", function (event) {
-  var first = self.cunwuAssets.map(function (path) { return [ASSETS, SCOPE + path]; }).concat(LANGUAGES.map(function (folder) { return [PAGES, SCOPE + folder + OFFLINE]; }));
-  event.waitUntil(Promise.all(first.map(function (one) {
-    return fetch(one[1]).then(function (answer) {
-      if (!answer.ok) throw new Error(one[1]);
-      return keep(one[0], one[1], answer);
-    });
-  })).then(function () { return self.skipWaiting(); }));
+  isFirstVisit = !self.registration.active;
+  event.waitUntil(self.clients.matchAll({ includeUncontrolled: true }).then(function (open) {
+    var paths = isFirstVisit ? open.map(function (client) { return pathOf(client.url); }) : LANGUAGES;
+    return Promise.all(paths.map(function (path) { return bring(PAGES, noticeOf(path)); }).concat(bringAssets()));
+  }).then(function () { return self.skipWaiting(); }));
 });
 
 self.addEventListener("activate", function (event) {
@@ -114,10 +145,9 @@ self.addEventListener("fetch", function (event) {
   var request = event.request, url = request.url.split("#")[0], path = pathOf(url);
   if (request.method !== "GET" || url.indexOf(SCOPE) !== 0 || request.headers.has("range")) return;
   if (request.mode === "navigate" && /(^|\/|\.html)$/.test(path)) {
-    event.waitUntil(tidied = tidied || tidy());
-    event.respondWith(networkFirst(event, url.split("?")[0], learn, function () {
-      return Response.redirect(SCOPE + LANGUAGES.filter(function (folder) { return path.indexOf(folder) === 0; }).pop() + OFFLINE + "#from=" + encodeURIComponent(path));
-    }));
+    tidied = tidied || tidy().then(bringAssets).catch(function () {});
+    event.waitUntil(tidied.then(function () { return bringMissing(PAGES, noticeOf(path)); }).catch(function () {}));
+    event.respondWith(networkFirst(event, url.split("?")[0], learn, function () { return toNotice(path); }));
   } else if (/^assets\/.*\.[0-9a-f]{8}\.\w+$/.test(path)) {
     event.respondWith(cacheFirst(event, url));
   } else if (/(^|\/)search\/[^/]+\.json$/.test(path)) {
