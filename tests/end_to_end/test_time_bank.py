@@ -43,7 +43,7 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
 
     assert found.texts("h1") == ["2026年第三季度 时间银行"]
     assert (
-        "上期结余（6月30日）15.50 ＋ 本期存入6.50 － 本期支取4.00 ＝ 本期结余（9月30日）18.00"
+        "上期结余（6月30日）15.5小时 ＋ 本期存入6.5小时 － 本期支取4小时 ＝ 本期结余（9月30日）18小时"
         in found.texts("section")
     )
     assert "2026年第三季度，时间银行共 6 条。" in found.texts("p")

@@ -93,7 +93,7 @@ def test_the_schema_author_s_page_is_true(tmp_path: Path):
         reader.follow(block)
 
     site = tmp_path / "demo" / "site"
-    assert "180.00" in (site / "qingshi/water/2026-09/index.html").read_text(encoding="utf-8")
+    assert "180元" in (site / "qingshi/water/2026-09/index.html").read_text(encoding="utf-8")
     assert "集体供水" in (site / "dictionary/water/index.html").read_text(encoding="utf-8")
     slip = next(block for block in blocks_of("new-item") if block.language == "text").text.partition("：")[2]
     table = tmp_path / "demo/content/qingxi/qingshi/water/2026-09.csv"

@@ -109,8 +109,8 @@ def test_points_have_a_sign_and_are_no_money(county: SmallCounty):
     )
     html = page_at(county.site(), "points/2026/").content
 
-    assert lines(html)[1] == ["QS-1-003", "3月1日", "清沟", "+10分", "145分"]
-    assert [line[3] for line in lines(html)[2:]] == ["−20分", "+5分"]
+    assert lines(html)[0] == ["QS-1-003", "3月1日", "清沟", "+10分", "145分"]
+    assert [line[3] for line in lines(html)[1:]] == ["−20分", "+5分", "135分"]
     assert ".00" not in Parsed(html).text and 'class="i-' not in html
 
 

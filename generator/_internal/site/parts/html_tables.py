@@ -124,9 +124,10 @@ def heading(field: Field) -> str:
 def _named_columns(fields: Sequence[Field], parts: Mapping[str, str]) -> dict[str, str]:
     """Return the columns that a schema puts in the line of a row, each with its further classes."""
     shown = {field.name: parts[field.name] for field in fields if parts.get(field.name) in _PART_CLASSES}
-    # An amount ends the last line; it moves up if it is alone, or if the state is there and an outcome above.
-    present = set(shown.values())
-    place = " top" if len(present) == 1 else " up" if {"outcome", "state"} <= present else ""
+    # An amount ends the last line. Alone, or if a state is there, it stands beside the outcome or the title.
+    present, place = set(shown.values()), ""
+    if len(present) == 1 or "state" in present:
+        place = " up" if "outcome" in present else " top"
     classes = _PART_CLASSES | {"amount": f"much{place}"}
     return {name: f"line {classes[part]}" for name, part in shown.items()}
 

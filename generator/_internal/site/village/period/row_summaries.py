@@ -49,7 +49,7 @@ def summary_cells(
     title: str,
     drawn: Mapping[str, Sequence[str]],
 ) -> tuple[dict[str, Sequence[str]], set[int]]:
-    """Return the ``drawn`` columns with those that the schema's ``row`` adds, and the unfinished rows."""
+    """Return the ``drawn`` columns with those that the schema's ``row`` adds, and the rows to list first."""
     rule, columns = table.schema.row, dict(drawn)
     if rule is None:
         return columns, set()
@@ -80,6 +80,11 @@ def summary_cells(
             unfinished.add(row)
     for row, words in _outdated(village_data, resource, table):
         cells[row] += MARK.format(escape_html(words))
+    if table.schema.rows.accounts is not None and not unfinished:
+        # A ledger of points begins with an opening balance for every household.
+        return columns, {
+            row for name in rule.named("amount") for row, cell in enumerate(columns[name]) if cell
+        }
     return columns, unfinished
 
 
