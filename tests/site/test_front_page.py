@@ -87,6 +87,21 @@ def test_a_village_that_owes_nothing_yet_is_not_named_among_the_late(county: Sma
     assert "柳河村" in page and "柳河村" not in page.partition("没有按时公开的")[2]
 
 
+def test_a_township_s_card_has_a_line_for_each_sum_in_the_village_s_words(config):
+    books = [BOOKS, BOOKS | {"entity": "组级集体", "closing": "40"}]
+    found = Parsed(drawn(config, [packed(slug="a", township="t", books=books)], {}.get, "township t"))
+
+    assert found.texts("dt") == ["村集体", "村民小组", "2026年9月收入", "2026年9月支出"]
+    assert found.texts("dd") == ["3 元", "40 元", "2 元", "4 元"]
+
+
+@pytest.mark.parametrize(("count", "folds"), [(15, 0), (16, 2)])
+def test_townships_are_folded_where_their_villages_would_push_the_news_away(config, count: int, folds: int):
+    summaries = [packed(slug=f"v{n}", name="甲村", township=f"t{n % 2}") for n in range(count)]
+
+    assert drawn(config, summaries, {}.get).count("<details>") == folds
+
+
 def test_of_300_villages_only_the_three_latest_postings_and_corrections_are_named(config):
     pages = [["a/", "账", "2026-10-09", "ab"], ["b/", "通知", "2026-10-09", "cd"], ["held/", "账", "", ""]]
     news = [corrected(url, "2026-10-19") for url in ("held/", "", "b/", "b/")]

@@ -16,9 +16,14 @@ _WORDS = {
 }
 
 
+def entity_terms(kind: str) -> dict[str, str]:
+    """Return what a place of this ``kind`` calls the owners of its books."""
+    return {"组级集体": "居民小组" if kind == "community" else "村民小组"}
+
+
 def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
     """Return the context in which a place's pages are made. No word within a record is replaced."""
-    terms = {"组级集体": "居民小组" if village_data.village.kind == "community" else "村民小组"}
+    terms = entity_terms(village_data.village.kind)
     if village_data.village.kind == "community":
         items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
         for text in {text for item in items for text in (item.title, item.question, item.description)}:

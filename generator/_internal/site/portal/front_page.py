@@ -44,7 +44,7 @@ def _township_news(titles: TitlesOf, villages: Sequence[VillageSummary]) -> dict
     posted, corrected = latest_news(titles, villages)
     progress = {f"{one.slug}/": progress_note(one.details) for one in villages}
     tours = [
-        (len(starts), sum(one.details.counts.values()), {**starts, "name": one.name})
+        (sum(one.details.counts.values()), len(starts), {**starts, "name": one.name})
         for one in villages
         if (starts := one.details.starts) and not one.is_closed
     ]

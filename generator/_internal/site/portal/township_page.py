@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.calendar.obligations import ObligationStatus
 from generator._internal.messages import _, ngettext, translate_term
+from generator._internal.messages.translate import use_terms
 from generator._internal.model.period import Period
 from generator._internal.model.site import File, Page
 from generator._internal.model.table import ZERO
@@ -25,6 +26,7 @@ from generator._internal.reports.village_summaries import (
 from generator._internal.site.answers.remarks.caveats import remarks_on
 from generator._internal.site.answers.remarks.left_out_accounts import left_out_accounts
 from generator._internal.site.cached_parts import LazyPage, made_of
+from generator._internal.site.community_terms import entity_terms
 from generator._internal.site.ledger_summary import by_period
 from generator._internal.site.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator._internal.site.parts.number_text import day, rounded_amount
@@ -126,7 +128,8 @@ def township_pages(
     cards, late, unpublished, corrected = [], [], [], []
     doubts = {slug: (name, _("网页这次没有更新，不知道现在的情况")) for slug, name in unbuilt.items()}
     for village in villages:
-        card = village_card(village)
+        with use_terms(entity_terms(village.kind)):
+            card = village_card(village)
         if village.slug in unbuilt:
             card = card._replace(cautions=(*card.cautions, doubts[village.slug][1]))
         elif doubt := _doubt(village):
