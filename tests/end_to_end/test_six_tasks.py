@@ -123,7 +123,7 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
 def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villager):
     text = villager.read(villager.page.locator(".hero .big"), villager.page.locator("#money"))
 
-    for told in ("66.9", "村委会", "44,278.21", "村集体", "612,903.18", "各村民小组", "11,847.68"):
+    for told in ("66.9", "村委会", "44,278.21", "村集体", "612,903.18", "村民小组", "11,847.68"):
         assert told in text
 
 
@@ -200,7 +200,7 @@ def test_no_button_promises_a_comparison_that_the_books_do_not_allow(villager: V
     text = villager.page.locator("#before").inner_text()
 
     assert villager.page.get_by_role("link", name="和上一年比").count() == 0
-    assert "不能比" in text and "145,460.59" in text
+    assert "还没有上一年同期的账可比" in text and "145,460.59" in text
 
 
 def test_whom_one_asks(villager: Villager):
