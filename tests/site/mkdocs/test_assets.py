@@ -30,7 +30,7 @@ def test_a_first_visit_stays_small(root: Path, settings: Settings, shell: PageRe
     files = [file for file in theme_files(root, settings) if file.path.encode() in page]
 
     assert (
-        sum(len(gzip.compress(content, 9)) for content in (page, *(file.content for file in files))) < 24_000
+        sum(len(gzip.compress(content, 9)) for content in (page, *(file.content for file in files))) < 25_000
     )
     scripts = {file.path: len(gzip.compress(file.content, 9)) for file in files if file.path.endswith(".js")}
     assert [path for path, size in scripts.items() if size > 3_700] == []

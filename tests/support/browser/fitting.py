@@ -10,10 +10,11 @@ _MISFITS = """() => {
   if (article.scrollWidth > article.clientWidth) {
     found.push(`article ${article.scrollWidth} > ${article.clientWidth}`);
   }
+  const isClipped = one => one && (getComputedStyle(one).clipPath !== "none" || isClipped(one.parentElement));
   for (const part of document.querySelectorAll("article *, .cw-bar *, .cw-path *, .cw-tabs *, .cw-demo")) {
     const box = part.getBoundingClientRect(), name = `${part.tagName}.${part.className}`;
     if (!box.width || part.closest("svg, thead, [hidden]") || !part.textContent.trim()) continue;
-    if (getComputedStyle(part.closest("td, .sr") || part).clipPath !== "none") continue; // for screen readers
+    if (isClipped(part)) continue; // for screen readers
     if (box.left < -1 || box.right > root.clientWidth + 1) found.push(`${name} leaves the screen`);
     if (getComputedStyle(part).display !== "inline" && part.scrollWidth > part.clientWidth + 1) {
       found.push(`${name} is cut: ${part.scrollWidth} > ${part.clientWidth}`);
