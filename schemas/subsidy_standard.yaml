@@ -47,7 +47,7 @@ disclosure:
         - {say: "怎样申请：{怎样申请}。"}
         - {say: "要带：{带什么}。"}
         - {say: "可以问{咨询:list}。"}
-      heading: "每{单位}"
+      heading: "{项目}每{单位}"
       figure: 标准
     graded_scheme:
       question: "{项目}的标准是多少？"

@@ -213,6 +213,16 @@ def test_an_article_is_called_near_unless_it_names_what_was_asked(
     assert "没找到答案" not in village.locator("article").inner_text()
 
 
+@pytest.mark.parametrize(
+    ("question", "figure"),
+    [("账上还有多少钱", "669,029.07"), ("三组的路修好了没有", "100,200"), ("高龄津贴多少钱", "300")],
+)
+def test_a_card_prints_a_figure_once(village: Page, question: str, figure: str):
+    ask(village, question)
+
+    assert village.locator("[data-answer]").inner_text().count(figure) == 1
+
+
 def test_replaced_rules_are_marked_and_are_no_answer(village: Page):
     hits = ask(village, "养狗要拴绳吗")
 

@@ -46,11 +46,13 @@ from generator._internal.site.year.payment_pages import GUESTS
 
 _GUIDE = "guide/"
 _MOST_CORRECTIONS = 3
+# The answers of a ledger whose sentence says no more than their figure.
+_ONE_SUM = ("balance", "income", "spending")
 # An entry's keys, in the order that packs best.
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
     *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
-    *("books", "details", "later"),
+    *("books", "details", "later", "brief"),
 )
 
 
@@ -76,7 +78,7 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
             ),
             "figure": (phone,),
             "sentence": qualified(_("电话 {phone}").format(phone=phone), [hours] if hours else []),
-            "source": _("有疑问，找谁"),
+            "brief": hours or 1,
             "phone": dialled_digits(phone),
             "lines": [] if number else lines[1:],
         }
@@ -179,6 +181,8 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
     if answer.value is not None:
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
+        brief = "" if item.is_ledger and _rule_name(answer).endswith(_ONE_SUM) else answer.brief
+        entry["brief"] = brief not in (None, answer.sentence) and (brief or True)
     return {key: 1 if entry[key] is True else entry[key] for key in _KEYS if entry.get(key)}
 
 
@@ -198,12 +202,16 @@ def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, st
     }
 
 
+def _rule_name(answer: Answer) -> str:
+    return answer.name.partition("@")[0].partition("/")[0]
+
+
 def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
     """Return whether an answer adds up what happened in its time, and whether that is a year so far.
 
     A balance, a register, a running total and one event of several are no such flow.
     """
-    name = answer.name.partition("@")[0].partition("/")[0]
+    name = _rule_name(answer)
     rule = next((one for one in item.answers if one.name == name and one.sentences), None)
     if rule is None:
         is_flow = name in (*LEDGER_ANSWERS, GUESTS, EVENTS) and not name.endswith("balance")
@@ -216,7 +224,7 @@ def _time_of(item: DisclosureItem, answer: Answer) -> tuple[bool, bool]:
 
 def _is_stock(item: DisclosureItem, answer: Answer) -> bool:
     """Return whether an answer tells how things stood at the end of its time."""
-    name = answer.name.partition("@")[0].partition("/")[0]
+    name = _rule_name(answer)
     if item.is_ledger and name in LEDGER_ANSWERS:
         return name.endswith("balance")
     return any(rule.name == name and rule.time == TIMES[1] for rule in item.answers)

@@ -44,7 +44,7 @@ self.cunwuCards = function (words, say, make) {
   }
 
   function readsOut(lines, text) {
-    return lines.length > 1 && lines.every(function (line) { return line[1] && text.includes(line[0]) && text.includes(line[1]); });
+    return lines.length > 1 && lines.every(function (line) { return line[1] && text.includes(line[0].split(/ ?[（(]/)[0]) && text.includes(line[1]); });
   }
 
   // The markup of parts.answer, with two buttons more: listening and sharing read either.
@@ -53,17 +53,20 @@ self.cunwuCards = function (words, say, make) {
     card.dataset.answer = found.private ? "private" : "";
     if (found.isNear) make("p", "note", hero, words.near);
     make(found.figure && found.heading ? "p" : "h2", "", hero, found.asked[0]).dataset.question = "";
-    if (found.figure && found.heading) make("h2", "", hero, found.heading);
+    if (found.figure && found.heading) make("h2", found.asked[0].includes(found.heading) ? "sr" : "", hero, found.heading);
+    // Below a figure stands either the sentence, or the exact sum and what else the sentence says (1: nothing).
+    var brief = found.figure && found.brief;
     if (found.figure) {
       var parts = /^(.*\d) (\D+)$/.exec(found.figure[0]) || ["", found.figure[0]], big = make("p", "big" + (found.figure[0].length > 10 ? " long" : ""), hero, parts[1]);
       if (parts[2]) make("small", "", big, " " + parts[2]);
-      var exact = make("p", "sub head", hero);
+      var exact = make("p", brief ? "sub head" : "sub unseen", hero);
       found.figure.slice(1).filter(Boolean).forEach(function (part) { exact.append(make("span", "", null, part), " "); });
     }
-    make("p", "", hero, found.leastAge ? say(words.leastAge, { age: found.leastAge }) : found.sentence).dataset.sentence = "";
+    if (brief && brief !== 1) make("p", "further", body, brief);
+    make("p", brief ? "unseen" : "", hero, found.leastAge ? say(words.leastAge, { age: found.leastAge }) : found.sentence).dataset.sentence = "";
     // The lines take the place of a sentence that only reads them out.
     var details = (found.details || []).filter(function (text) { return !readsOut(found.lines || [], text); });
-    var linesLead = details.length < (found.details || []).length;
+    var linesLead = found.lines && !found.source || details.length < (found.details || []).length;
     if (linesLead) linesOf(found.lines, found.out, body);
     var further = details.length && make("ul", "further", body);
     details.forEach(function (text) { rowsOf(text, make("li", "", further)); });

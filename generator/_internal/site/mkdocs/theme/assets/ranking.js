@@ -499,7 +499,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   }
 
   function ledBy(answer, line) {
-    return Object.assign({}, answer, { heading: line[0], figure: [line[1]] });
+    return Object.assign({}, answer, { heading: line[0], figure: [line[1]], brief: null });
   }
 
   // Of a standard for several ages, the line for the age that was named is the figure; who is too young reads so.
