@@ -202,7 +202,12 @@ def test_a_list_is_called_over_after_its_last_day_without_a_build(village: Page,
 
 @pytest.mark.parametrize(
     ("question", "words", "is_near"),
-    [("院里能不能烧秸秆", "火种", True), ("彩礼不能超过多少", "礼金", True), ("养狗要拴绳吗", "犬只", False)],
+    [
+        ("院里能不能烧秸秆", "火种", True),
+        ("彩礼不能超过多少", "礼金", True),
+        ("能不能在路上晒谷子", "道路", True),
+        ("养狗要拴绳吗", "犬只", False),
+    ],
 )
 def test_an_article_is_called_near_unless_it_names_what_was_asked(
     village: Page, question: str, words: str, is_near: bool

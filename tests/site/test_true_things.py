@@ -110,7 +110,7 @@ def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     index = answers_file(county.book()).content.decode()
     (closed,) = (one for one in latest_lists(county.book()) if "低保" in one.schemes)
 
-    assert closed.last is None and "公示已结束" in closed.closed and "777" not in index
+    assert closed.last is None and "不在公示期" in closed.closed and "777" not in index
 
 
 def test_a_dividend_of_nothing_is_not_announced(county: SmallCounty):

@@ -85,7 +85,8 @@ self.cunwuCards = function (words, say, make) {
   }
 
   // The questions that may have been meant; a tap puts the answer in its place.
-  function offersOf(offers, onCard) {
+  // One that `isAll` that was found shows its sentence at once.
+  function offersOf(offers, onCard, isAll) {
     var box = make("section", "card"), rows;
     box.dataset.offers = "";
     make("h2", "", box, words.offers);
@@ -93,7 +94,7 @@ self.cunwuCards = function (words, say, make) {
     offers.forEach(function (offer) {
       var row = make("a", "row", make("li", "", rows)), text = make("span", "t", row, offer.asked[0]);
       var hasTwin = offers.some(function (other) { return other !== offer && other.asked[0] === offer.asked[0]; });
-      make("small", "", text, hasTwin || offers.length === 1 && offer.end ? [offer.sentence].concat(offer.remarks || []).join(" ") : offer.figure ? offer.figure[2] : offer.span);
+      make("small", "", text, hasTwin || isAll && offers.length === 1 && offer.end ? [offer.sentence].concat(offer.remarks || []).join(" ") : offer.figure ? offer.figure[2] : offer.span);
       icon("right", row).href = "../" + offer.url;
       row.addEventListener("click", function (event) {
         var card = box.parentNode.insertBefore(cardOf(offer), box);

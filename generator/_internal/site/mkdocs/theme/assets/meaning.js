@@ -299,9 +299,10 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     return sum(missed) <= worth && (worth > 1.5 || !missed.some(function (term) { return term.concept; })) ? worth : 0;
   }
 
-  // An article is only near if it merely bears on a thing that is named, or lacks the figure that is asked for.
+  // An article is only near if it lacks a thing that is named, two lesser words, or the figure that is asked for.
   function isNear(question, terms, article) {
-    return lacksFigure(question, article) || terms.filter(isName).some(function (term) { return strength(term, article.text) < NEAR; });
+    var missed = terms.filter(function (term) { return strength(term, article.text) < NEAR; });
+    return lacksFigure(question, article) || sum(missed) >= 1;
   }
 
   // The articles that speak of what is asked; for a question about fines also the one that speaks of those.

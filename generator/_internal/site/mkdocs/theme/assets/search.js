@@ -130,7 +130,7 @@
     var said = isUnanswered ? (hasNear ? words.inexact : words.unanswered) : isOver || hits.length ? say(words.count, { count: hits.length + cards.length }) + (rest ? words.going : "") : "";
     count.textContent = !text ? "" : failed ? words.failed : said || words.reading;
     count.className = "search-count" + (isUnanswered ? " note ask" : isOver ? " sr" : "");
-    var answers = answersOf(found), offers = found.offers.length ? [drawing.offersOf(found.offers, onOfferedCard)] : [];
+    var answers = answersOf(found), offers = found.offers.length ? [drawing.offersOf(found.offers, onOfferedCard, isUnanswered)] : [];
     var heading = hits.length ? [make("h2", "", null, isTold ? words.also : isAnswered ? words.recorded : words.nearest)] : [];
     var callsFirst = isUnanswered || found.seeksHelp && !cards.length, leads = isTold && !callsFirst;
     put(others.map(function (village) { return wayTo(village, text); }).concat(leads ? answers : []), count);
