@@ -19,6 +19,7 @@ import click
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
+from generator._internal.builder.write_output import write_files
 from generator._internal.commands.common_options import effective_date, show_progress
 from generator._internal.commands.county.build import print_report
 from generator._internal.config.settings import load_settings
@@ -26,6 +27,7 @@ from generator._internal.git.dated_commits import DatedCommit, import_commits
 from generator._internal.git.queries import uncommitted_paths
 from generator._internal.git.run_git import try_git
 from generator._internal.model.finding import SetupError
+from generator._internal.model.site import File
 from generator._internal.scaffold.sample_history import replay_sample
 from generator._internal.scaffold.template_files import sample_files
 from generator._internal.system.disk_errors import problem_text
@@ -40,20 +42,21 @@ def replay(checkout: Path, county: Path) -> None:
     today = effective_date(None, load_settings(checkout).as_of)
     files = {name: path.read_bytes() for name, path in files_below(checkout, SET_UP).items()}
     files |= sample_files(checkout)
+    if (county / ".git").exists():
+        shutil.rmtree(county / ".git")
+    # Files that are the same stay untouched, so that the build can skip their villages.
+    write_files(county, (File(name, content) for name, content in files.items()), files_below(county, ("",)))
     edited = uncommitted_paths(checkout / "content", "content") if (checkout / ".git").exists() else []
     edits = {name: files.pop(name, None) for name in edited}
     for name in edited:
         committed = try_git(checkout, "cat-file", "blob", f"HEAD:{name}")
         if committed.returncode == 0:
             files[name] = committed.stdout
-    if county.exists():
-        shutil.rmtree(county)
-    county.mkdir(parents=True)
     replay_sample(county, files)
     if edits:
         import_commits(county, [DatedCommit(today, "报账员", "试改记录", edits)])
     if (checkout / "receipts").is_dir():
-        shutil.copytree(checkout / "receipts", county / "receipts")
+        shutil.copytree(checkout / "receipts", county / "receipts", dirs_exist_ok=True)
 
 
 def build(county: Path, paths: BuildPaths) -> bool:

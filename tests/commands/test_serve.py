@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import socket
 import subprocess
 import sys
@@ -9,7 +10,11 @@ import time
 import urllib.request
 from pathlib import Path
 
+import pytest
+
 from tests.support.build.compiled import with_compiled_templates
+from tests.support.counties import changed
+from tests.support.desk.running import running
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
 
@@ -60,3 +65,14 @@ def test_a_saved_row_is_on_the_page_without_a_restart(small):
     finally:
         server.terminate()
         server.wait(timeout=20)
+
+
+@pytest.mark.parametrize(("demo", "count"), [("true", 1), ("false", 0)])
+def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path, demo: str, count: int):
+    changed(small, "site_config/county.yaml", ('demo: "true"', f'demo: "{demo}"'))
+    port, said, program = free_port(), tmp_path / "said", Path(sys.executable).with_name("cunwu")
+    with running([program, "serve", "--root", with_compiled_templates(small), "--port", str(port)], said):
+        wait_for(f"http://127.0.0.1:{port}/", "青石村")
+        pages = [wait_for(url, "青石村") for url in re.findall(r"审计页在 (\S+)", said.read_text("utf-8"))]
+
+    assert pages == [(small / "site-audit/index.html").read_text("utf-8")] * count

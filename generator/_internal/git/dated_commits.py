@@ -24,13 +24,13 @@ class DatedCommit:
 
 
 def import_commits(root: Path, commits: Iterable[DatedCommit]) -> str:
-    """Add ``commits`` to the current branch, check the last out and return its id; no hook checks them."""
+    """Add ``commits`` to the current branch and return the last one's id; the work tree stays as it is."""
     branch = git_text(root, "symbolic-ref", "HEAD")
     head = git_output(root, "rev-parse", "--verify", "--quiet", "HEAD")
     start = f"reset {branch}\nfrom {head}\n".encode() if head else b""
     stream = b"".join(part for commit in commits for part in _commands(commit, branch))
     run_git(root, "fast-import", "--quiet", content=start + stream)
-    run_git(root, "reset", "--quiet", "--hard")
+    run_git(root, "reset", "--mixed")
     return git_text(root, "rev-parse", "HEAD")
 
 

@@ -24,7 +24,7 @@ _Line = tuple[bytes, str, _Step]
 
 
 def replay_sample(root: Path, files: Mapping[str, bytes]) -> str:
-    """Make ``root`` a repository whose history ends in exactly ``files``; return its last commit's id."""
+    """Give ``root``, where ``files`` lie, a history that ends in them; return its last commit's id."""
     init_repository(root)
     return import_commits(root, _commits(files))
 
