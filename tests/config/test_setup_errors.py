@@ -187,7 +187,7 @@ def error_in(root: Path) -> SetupError:
         (FINANCE, "continuity: {by: [主体, 账户]}", "continuity: 主体", "disclosure.laws.continuity"),
         (SUMMARY, "opening: 上期结余, ", "", "disclosure.laws.period_balance"),
         (SUMMARY, "kind: 类别, amount: 金额", "amount: 金额", "disclosure.laws.period_balance"),
-        (SUMMARY, "amount: 金额", "amount: 项目", "disclosure.laws.period_balance"),
+        (SUMMARY, "类别, amount: 金额", "类别, amount: 项目", "disclosure.laws.period_balance"),
         (SUMMARY, "of: [金额]", "of: 金额", "disclosure.laws.total"),
         (SUMMARY, "of: [金额]", "of: [说明]", "disclosure.laws.total"),
         (

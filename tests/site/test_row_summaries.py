@@ -9,6 +9,8 @@ import pytest
 
 from generator._internal.config.county_config import load_config
 from generator._internal.model.finding import SetupError
+from generator._internal.model.item import Field
+from generator._internal.site.parts.html_tables import format_column
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -100,6 +102,13 @@ def test_a_masked_column_stays_masked_in_the_line(county: SmallCounty):
     assert lines(page_at(county.site(), "subsidy/2026Q3--elderly/").content) == [["一组", "田**", "3个月"]]
 
 
+def test_a_masked_number_is_drawn_as_its_mask():
+    assert format_column(Field("面积", "number", {}, privacy="hidden"), ["**", None], ["**", ""]) == [
+        "**",
+        "",
+    ]
+
+
 def test_points_have_a_sign_and_are_no_money(county: SmallCounty):
     county.put(
         "points/2026.csv",
@@ -123,6 +132,14 @@ def test_a_contract_names_tenant_and_rent_once_and_says_when_its_term_has_passed
 
     assert lines(html) == [["鱼塘", "养殖户", "2026年8月31日", "18,000元", "执行中"]]
     assert Parsed(html).values("data-mark") == ["到期日已过"] and "flush listed" in html
+
+
+def test_a_ledger_of_money_stays_a_bill(county: SmallCounty):
+    schema = (ROOT / "schemas/finance.yaml").read_text("utf-8")
+    (county.root / "schemas/finance.yaml").unlink()
+    county.write("schemas/finance.yaml", f"{schema}row: {{title: 类别}}\n")
+
+    assert load_config(county.root).catalogue.versions["finance"][-1].schema.row is None
 
 
 def test_only_tables_with_a_look_of_their_own_name_no_row():

@@ -292,7 +292,8 @@ def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()
 
     ``texts`` are the cells as written, where they are known: most numbers are printed as they are written.
     """
-    if field.is_numeric:
+    is_masked = field.privacy and any(isinstance(value, str) for value in values)
+    if field.is_numeric and not is_masked:
         # Years, articles and ordinals are integers that no one writes with thousands marks.
         if field.type == "integer" and not field.unit:
             return ["" if value is None else str(value) for value in values]

@@ -75,7 +75,8 @@ def summary_cells(
         ]
     cells = columns[marked] = list(columns[marked])
     for name in rule.named("remaining"):
-        for row in (row for row, value in enumerate(table.amounts(name)) if value > 0):
+        amounts = () if table.schema.field_named(name).privacy else table.amounts(name)
+        for row in (row for row, value in enumerate(amounts) if value > 0):
             cells[row] += MARK.format(f"{escape_html(translate_term(name))} {columns[name][row]}")
             unfinished.add(row)
     for row, words in _outdated(village_data, resource, table):
