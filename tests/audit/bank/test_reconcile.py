@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 
@@ -76,6 +77,28 @@ def test_the_adjusted_balance_is_the_money_that_the_village_had(tmp_path, entrie
     village = brought(tmp_path, entries, moves)
 
     assert (adjusted(village), village.marked(), flagged(village)) == ({f"{OPENING + moved:,.2f}"}, BOTH, [])
+
+
+@pytest.mark.parametrize(
+    ("day", "booked", "paid", "left"),
+    [
+        ("01-31", "13.50", ["9", "4.50"], 0),
+        ("02-02", "13.50", ["9", "4.50"], 0),
+        ("01-31", "13.50", ["9", "7", "4.50"], 1),
+        ("01-31", "16", ["2"] * 8, 0),
+        ("01-31", "13.60", ["9", "4.50"], 3),
+        ("01-31", "10", ["9", "6", "1", "4"], 5),
+        ("01-31", "1300", ["900", "400"], 3),
+    ],
+)
+def test_a_month_s_small_lines_match_the_row_that_they_add_up_to(tmp_path, day, booked, paid, left):
+    moves = [
+        (f"2026-01-{2 + 2 * at:02}", -Decimal(one), "甲乙丙丁戊己庚辛"[at]) for at, one in enumerate(paid)
+    ]
+
+    village = brought(tmp_path, [f"2026-{day},社里扣的,办公费,,{booked}"], moves)
+
+    assert len(january(village).unmatched) == left
 
 
 @pytest.fixture

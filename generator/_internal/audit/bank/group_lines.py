@@ -20,6 +20,7 @@ from generator._internal.checks.books.wording import party_of, subject_of
 GROUP_DAYS = 5
 _FEW_LINES, _MOST_PICKED, _LONGEST_RUN = 12, 4, 12
 _CHANCE = Decimal("0.02")
+_SMALL, _FEW_SMALL = 100, 6
 
 
 def _of_day(words: Key) -> Key:
@@ -72,6 +73,18 @@ def unlikely_sums(wholes: Sequence[Line], lines: Sequence[Line]) -> list[Match]:
                     claims.append((whole, *parts))
     claimed = Counter(line for claim in claims for line in claim)
     return [claim for claim in claims if all(claimed[line] == 1 for line in claim)]
+
+
+def small_sums(rows: Sequence[Line], lines: Sequence[Line]) -> Iterator[Match]:
+    """Yield each of ``rows`` that a month's small ``lines`` add up to: all of them, or some of a few."""
+    small = [line for line in lines if abs(line.amount) <= _SMALL and line.kind is not LineKind.CASH]
+    if len(small) > _FEW_SMALL:
+        sums = {total(small): tuple(small)}
+    else:
+        _count, sums = _sums(small, {row.amount for row in rows})
+    for row in rows:
+        if row.kind is not LineKind.CASH and (parts := sums.get(row.amount)):
+            yield (*parts, row)
 
 
 def _sums(near: Sequence[Line], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from itertools import accumulate, chain
 
-from generator._internal.audit.bank.group_lines import BONDS, GROUP_DAYS, sums_by, unlikely_sums
+from generator._internal.audit.bank.group_lines import BONDS, GROUP_DAYS, small_sums, sums_by, unlikely_sums
 from generator._internal.audit.bank.pair_lines import (
     FAR_DAYS,
     NEAR_DAYS,
@@ -79,6 +79,7 @@ class Matching:
             rivals = (x for x in self._booked[row.amount] if days_apart(x, line) <= GROUP_DAYS)
             if not line.is_cash or all(x is row for x in rivals):
                 self.take([(line, row)])
+        self._take_small(list(book))
 
     def match_far(self) -> None:
         """Match what was cleared or booked by the next month, if more than a round amount speaks for it."""
@@ -94,6 +95,7 @@ class Matching:
         """Match with the ``rows`` of a month without statements, most of which have their lines there."""
         self._take_reversed(self.book, rows, _category, FAR_DAYS)
         self._take_charges(rows)
+        self._take_small(rows)
         earlier = [line for line in self.bank if rows and _month(rows[0]) - _month(line) == 1]
         for line, row in pairs_by(earlier, self.free(rows), _by_cash, FAR_DAYS):
             is_new, days = row.amount not in self._booked, days_apart(line, row)
@@ -151,6 +153,14 @@ class Matching:
                 for own in grouped(_charges(self.bank), bond).values()
             ]
             self.take(pairs_by(sums, self.free(rows), by_amount, days))
+
+    def _take_small(self, rows: Sequence[Line]) -> None:
+        """Match a month's small lines, whatever they are called, with one row of it or of the days after."""
+        by_month = grouped(rows, _month)
+        for lines in grouped(self.bank, _month).values():
+            month = _month(lines[0])
+            soon_after = (row for row in by_month.get(month + 1, ()) if row.day.day <= NEAR_DAYS)
+            self.take(small_sums(self.free((*by_month.get(month, ()), *soon_after)), lines))
 
     def _take_charges(self, rows: Sequence[Line]) -> None:
         """Match the bank's fees or interest with the row that books a month of them, one, or a run."""
