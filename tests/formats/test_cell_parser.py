@@ -265,6 +265,7 @@ def test_the_unit_is_read_from_a_heading(heading, unit):
 @pytest.mark.parametrize(
     ("texts", "footer"),
     [
+        (["制表：张三", "审核：李四"], Footer(prepared_by="制表人", reviewed_by="审核人")),
         (["制表人：张三", "审核人：李四"], Footer(prepared_by="制表人", reviewed_by="审核人")),
         (["报账员：张三 审核：村务监督委员会"], Footer(prepared_by="报账员", reviewed_by="村务监督委员会")),
         (["监委会主任：李四"], Footer(reviewed_by="村务监督委员会")),

@@ -115,7 +115,8 @@ def _office(label: str, value: str) -> str:
     """Return the office that signed: ``value`` if it is an office, else the label before the name."""
     if _OFFICE.fullmatch(value):
         return value
-    return label if value else ""
+    signer = label if _OFFICE.fullmatch(label) else f"{label.removesuffix('人')}人"
+    return signer if value else ""
 
 
 def _day(text: str, year: int | None) -> date | None:
