@@ -73,7 +73,7 @@ class Host(HookedServer):
 
     def is_uncorrected(self) -> bool:
         pages = (self.page(f"{slug}/corrections/index.html") for slug in ("qingshi", "zhuyuan"))
-        return all("没有公开以后又改过的" in page for page in pages)
+        return all("暂无更正" in page for page in pages)
 
 
 def _make(folder: Path) -> None:

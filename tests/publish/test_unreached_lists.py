@@ -107,7 +107,7 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
 
     assert county.deploy(road)[1] == 0
     assert county.shows() == (False, True, True) and not (county.root / PROBLEMS_NOTE).exists()
-    assert county.told() == [] and "没有公开以后又改过的" in county.page("qingshi/corrections/index.html")
+    assert county.told() == [] and "暂无更正" in county.page("qingshi/corrections/index.html")
     county.verify()
 
 
@@ -199,4 +199,4 @@ def test_an_auditor_s_clone_reproduces_the_site_and_invents_no_correction(
     cunwu("build", "--workers", "1", cwd=clone)
 
     assert done.returncode == 0, done.stdout
-    assert "没有公开以后又改过的" in (clone / "site/qingshi/corrections/index.html").read_text("utf-8")
+    assert "暂无更正" in (clone / "site/qingshi/corrections/index.html").read_text("utf-8")

@@ -29,7 +29,7 @@ def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_push
     checked = cunwu("verify", server.www / "current", "--all", "--root", server.work)
 
     assert "网站退回到了第 1 次公开时的样子" in page and "2026年8月 财务收支" in page
-    assert "没有公开以后又改过的" not in page
+    assert "暂无更正" not in page
     assert checked.returncode == 0 and "还没有逐条列在上面" in checked.stdout
 
     work = Repo(server.work)

@@ -61,7 +61,7 @@ def test_no_address_of_anybody_is_on_a_page(corrections: Corrections):
 
 def test_a_record_that_was_not_changed_has_no_list_of_corrections(corrections: Corrections):
     assert "更正记录" not in corrections.content()
-    assert "没有公开以后又改过的" in words(corrections.content("corrections/"))
+    assert "暂无更正" in words(corrections.content("corrections/"))
 
 
 def test_the_village_lists_all_its_corrections_and_leads_to_their_pages(corrections: Corrections):

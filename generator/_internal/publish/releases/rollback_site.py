@@ -259,7 +259,10 @@ def _pages(
                 "{day}，网站退回到了第 {number} 次公开时的样子。"
                 "那以后新公布或改动过、这一页还没有列出的：{titles}。公开日志里都有记录"
             ).format(day=in_words(skipped.day), number=skipped.number, titles=_("、").join(titles))
-            denial = f"<p>{html.escape(_('没有公开以后又改过的。'))}</p>"
-        page = (tree.files / path).read_text("utf-8").replace(denial, "")
+            # A kept release may have been built by 0.3, in its words.
+            denials = (_("暂无更正"), _("没有公开以后又改过的。"))
+        page = (tree.files / path).read_text("utf-8")
+        for denial in denials:
+            page = page.replace(f"<p>{html.escape(denial)}</p>", "")
         head, heading, rest = page.partition("</h1>")
         yield path, f'{head}{heading}\n<div class="fix">{html.escape(notice)}</div>{rest}'.encode()
