@@ -92,10 +92,6 @@
     return box;
   }
 
-  function repeats(hit, answer) {
-    return !hit.isTop && hit.url === "../" + answer.url || (hit.note || "").includes(answer.sentence);
-  }
-
   // The page's card of lists, with only those that were found.
   function listsOf(found) {
     var card = listed.cloneNode(true);
@@ -119,7 +115,10 @@
     var others = namedIn(text);
     if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
-    hits = found.hits.filter(function (hit) { return !cards.some(function (answer) { return !hit.isWhole || repeats(hit, answer); }); });
+    hits = found.hits.filter(function (hit) { return !cards.some(function (answer) { return !hit.isWhole || !hit.isTop && hit.url === "../" + answer.url; }); });
+    hits.forEach(function (hit) {
+      if (hit.note && cards.some(function (answer) { return hit.note.includes(answer.sentence); })) hit.note = "";
+    });
     shown = 0;
     list.textContent = "";
     drawn.splice(0).forEach(function (element) { element.remove(); });
