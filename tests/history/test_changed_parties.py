@@ -66,3 +66,11 @@ def test_a_name_that_is_mended_filled_in_or_masked_counts_for_nothing_but_an_era
     before: str, after: str, amount: int
 ):
     assert moved(*PROJECT, before, after) == amount
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "money"),
+    [("900,", "900,400", 0), ("900,400", "900,700", 0), ("900,400", "900,300", 100), ("900,", "950,400", 50)],
+)
+def test_the_progress_of_a_plan_moves_no_money(before: str, after: str, money: int):
+    assert moved("finance_plan/2026.csv", "行次,项目,现计划,已完成\n1,修路,{}\n", before, after) == money

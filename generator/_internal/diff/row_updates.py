@@ -43,7 +43,7 @@ def are_updates(item: DisclosureItem, cells: Iterable[CellChange]) -> bool:
     changes = {cell.column: cell for cell in cells}
     paid = changes.get(item.things.done) if item.things else None
     moving = set(status_columns(item))
-    if paid is not None and _has_grown(paid):
+    if paid is not None and has_grown(paid):
         moving |= {paid.column, item.schema.name_of("balance") or ""}
     return all(
         not cell.before or (name in moving and bool(cell.after)) or adds_receipts(item.schema, cell)
@@ -69,7 +69,8 @@ def only_adds_receipts(changes: FileChanges) -> bool:
     )
 
 
-def _has_grown(cell: CellChange) -> bool:
+def has_grown(cell: CellChange) -> bool:
+    """Return whether a cell holds a greater number than it did, or its first."""
     try:
         return Decimal(cell.after) > Decimal(cell.before or 0)
     except InvalidOperation:

@@ -10,8 +10,10 @@ import unicodedata
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.number_rules import Budget
 from generator._internal.diff.file_diff import TableChange, list_total_title
 from generator._internal.diff.manual_changes import MONEY_ROLES
+from generator._internal.diff.row_updates import has_grown
 from generator._internal.diff.table_diff import CellChange, RowChange
 from generator._internal.diff.text_table import ZERO, are_readable, cell_number, normalise_number
 from generator._internal.formats.cells.header_names import SERIAL
@@ -35,7 +37,7 @@ def moved_money(correction: Correction) -> Decimal:
     """Return by how many 元 a correction changed amounts; for a deleted file, its whole amount.
 
     Each row counts once, by its largest change. Balances count only where no entry explains them, and a rate
-    never does.
+    never does, nor does the progress of a plan.
     """
     if correction.is_undone or correction.follows:
         return ZERO
@@ -44,7 +46,9 @@ def moved_money(correction: Correction) -> Decimal:
     tables = (*correction.changes.tables, *correction.gone.tables)
     # The head of a document sums up its lists.
     head = max((_head_amount(correction, table) for table in tables), default=ZERO)
-    rows = sum((_manual_amount(table) for table in tables), correction.opened)
+    item = correction.subject.item
+    progress = [rule.actual for rule in item.rules(Budget)] if item and item.layout == "statement" else []
+    rows = sum((_manual_amount(table, progress) for table in tables), correction.opened)
     return correction.logged_money or max(head, rows) or sum(map(_balance_amount, tables), ZERO)
 
 
@@ -160,7 +164,7 @@ def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decim
     return max(map(abs, moved), default=ZERO)
 
 
-def _manual_amount(table: TableChange) -> Decimal:
+def _manual_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
     manual, fields = table.entered.counted(table.difference), table.schema.fields
     money = _sums(fields)
     # A new row of a ledger moves its amount, not the balance beside it.
@@ -169,7 +173,13 @@ def _manual_amount(table: TableChange) -> Decimal:
     # Typed openings are counted in ``Correction.opened``.
     typed = {balance.cell for balance in manual.effects if balance.is_typed}
     changed = (
-        [cell for cell in row.cells if (cell.column, row.after.line) not in typed] for row in manual.changed
+        [
+            cell
+            for cell in row.cells
+            if (cell.column, row.after.line) not in typed
+            and not (cell.column in progress and has_grown(cell))
+        ]
+        for row in manual.changed
     )
     of_rows = zip(changed, manual.changed, strict=True)
     return sum(
