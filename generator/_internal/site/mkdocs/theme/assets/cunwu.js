@@ -15,7 +15,7 @@
     } catch (refused) { return ""; }
   }
 
-  root.classList.add("js");
+  root.classList.add("js", "taps"); // rows fold by "taps": a county's copy of an older script cannot open them
   if (kept("cunwuElder") === "yes") root.classList.add("elder");
 
   function elder(button) {
