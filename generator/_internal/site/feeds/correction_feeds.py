@@ -31,13 +31,16 @@ Corrected: TypeAlias = tuple[str, str, str]
 CORRECTIONS = "corrections/"
 
 
+def is_news(correction: Correction) -> bool:
+    """Return whether a correction is told beyond its page: a list of persons and an update are not."""
+    item = correction.subject.item
+    return not ((item is not None and item.is_private) or (correction.is_update and correction.reason))
+
+
 def correction_news(village_data: VillageData) -> list[CorrectionNews]:
-    """Return the feed data of a village's newest corrections, without lists of persons and updates."""
+    """Return the feed data of a village's newest corrections."""
     news = []
-    for correction in village_data.corrections.entries:
-        item = correction.subject.item
-        if (item is not None and item.is_private) or (correction.is_update and correction.reason):
-            continue
+    for correction in filter(is_news, village_data.corrections.entries):
         view = correction_view(village_data, correction)
         sentences = [view.heading, _("原因：{reason}").format(reason=view.reason), *view.sums]
         news.append(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
+from itertools import islice
 
 from generator._internal.messages import _, translate_term
 from generator._internal.model.answer_rule import LEDGER_ANSWERS, TIMES
@@ -14,10 +15,10 @@ from generator._internal.model.site import ANSWERS, File
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.documents import changes_of
 from generator._internal.site.answers.event_answers import EVENTS
-from generator._internal.site.answers.named_persons import has_private_lines, lists_persons
+from generator._internal.site.answers.named_persons import has_private_lines, lists_persons, names_somebody
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
-from generator._internal.site.feeds.correction_feeds import CORRECTIONS, correction_news
+from generator._internal.site.feeds.correction_feeds import CORRECTIONS, is_news
 from generator._internal.site.guides.whom_to_ask import whom_to_ask_url
 from generator._internal.site.parts.charts import bar_percent
 from generator._internal.site.parts.number_text import (
@@ -40,6 +41,7 @@ from generator._internal.site.search.word_answers import (
     word_answers,
 )
 from generator._internal.site.search.yearly_lists import yearly_lists
+from generator._internal.site.village.correction_pages import correction_view
 from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.payment_pages import GUESTS
@@ -85,8 +87,8 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
 
 
 def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield the entry on what was corrected; its lines are the feed's, which has no list of persons."""
-    history, news = village_data.corrections, correction_news(village_data)[:_MOST_CORRECTIONS]
+    """Yield the entry on what was corrected; its lines are of no list of persons."""
+    history = village_data.corrections
     if history.is_known:
         count = len(history.entries)
         told = _("改过 {count} 次。").format(count=count)
@@ -94,10 +96,19 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
             "url": CORRECTIONS,
             "asked": (_("公开以后改过没有？"), *ASKED_OF_CORRECTIONS),
             "sentence": told if count else _("{text}。").format(text=_("暂无更正")),
-            "lines": [(one.title, "", one.change, one.url) for one in news],
+            "lines": list(islice(_correction_lines(village_data), _MOST_CORRECTIONS)),
             "remarks": [_("这里只有最近一段版本历史，更早改过的看不到")] if history.is_shallow else [],
             "button": _("更正记录"),
         }
+
+
+def _correction_lines(village_data: VillageData) -> Iterator[tuple[str, str, str, str]]:
+    for correction in filter(is_news, village_data.corrections.entries):
+        has_persons = any(lists_persons(table.schema) for table in correction.changes.tables)
+        view = correction_view(village_data, correction, 0 if has_persons else 1)
+        change = view.rows if len(view.rows) == 1 and not names_somebody(view.rows[0]) else ()
+        text = _("；").join((*change, _("原因：{reason}").format(reason=view.reason)))
+        yield view.title, "", text, view.url.removeprefix(village_data.url)
 
 
 def _households(village_data: VillageData) -> Iterator[dict[str, object]]:

@@ -59,7 +59,7 @@ class CorrectionView:
     """One correction: a heading, its reason, summary lines (``sums``), and the old and new values by row.
 
     ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that a reason is missing.
-    ``source`` says how far the heading can be trusted.
+    ``source`` says how far the heading can be trusted. ``effects`` are the sums that follow from the rows.
     """
 
     title: str
@@ -71,6 +71,7 @@ class CorrectionView:
     rows: tuple[str, ...]
     commit: str
     source: str = ""
+    effects: tuple[str, ...] = ()
 
 
 @frozen
@@ -151,6 +152,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
         )
         rows.append(more.format(count=rest))
     summary = () if hides_cells else _summary_lines(correction, office_phones)
+    effects = tuple(line for line in summary if line not in rows)
     return CorrectionView(
         title=_title(village_data, correction) if resource is None else resource.title,
         url=village_data.resource_url(resource) if resource is not None else "",
@@ -161,11 +163,12 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
             *_log_evidence(village_data, correction),
             *shown_lines(correction.shown),
             *_withdrawn(correction),
-            *(line for line in summary if line not in rows),
+            *effects,
         ),
         rows=tuple(rows),
         commit=correction.commit,
         source=_source(correction),
+        effects=effects,
     )
 
 
