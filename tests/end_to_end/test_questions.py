@@ -136,6 +136,27 @@ def test_the_figure_is_the_rate_for_the_age_that_was_named(village: Page, questi
     assert re.findall(r"\d+", village.locator("[data-answer] .big").inner_text()) == [rate]
 
 
+@pytest.mark.parametrize("question", ["上个月钱都花哪去了", "Where did the money go in September?"])
+def test_a_month_s_spending_is_told_by_category_and_no_stray_row(village: Page, sample: Path, question: str):
+    hits = ask(village, question)
+    lines = village.locator("[data-line]")
+    sums = (Decimal(re.sub("[, 元]", "", text)) for text in lines.locator("b").all_inner_texts())
+
+    assert "工程建设" in lines.first.inner_text()
+    assert f"{sum(sums):,}" == ledger_sum(sample, "2026-09", "支出")
+    assert hits.locator("a[href*='#r']").count() == 0
+
+
+def test_a_row_is_told_without_the_cells_that_its_page_folds_away(village: Page):
+    row = ask(village, "邻里纠纷调解申请").filter(has_text="口头申请也可以").inner_text()
+
+    assert "群众工作窗口" in row and "序号" not in row and "网上办" not in row
+
+
+def test_a_question_on_one_kind_of_spending_is_not_led_by_the_year_s_total(village: Page, sample: Path):
+    assert ledger_sum(sample, "2025-*", "支出") not in ask(village, "去年招待花了多少").first.inner_text()
+
+
 def test_who_won_a_later_round_is_not_among_the_losers(village: Page):
     ask(village, "谁没选上")
 
@@ -280,7 +301,9 @@ def test_the_township_s_late_and_corrected_records_are_told_without_a_tap(villag
     assert "原写 380.00 元，更正为 308.00 元" in corrected and "竹园村" not in corrected
 
 
-@pytest.mark.parametrize("question", ["今年收多少花多少，比去年呢？", "今年收支怎么样？跟去年比呢？"])
+@pytest.mark.parametrize(
+    "question", ["今年收多少花多少，比去年呢？", "今年收支怎么样？跟去年比呢？", "今年比去年花得多吗"]
+)
 def test_a_question_about_last_year_is_told_first_why_nothing_is_compared(village: Page, question: str):
     assert "可比。2025年10至12月，收入" in replies(village, [question])[question]["sentence"]
 
@@ -479,7 +502,14 @@ def test_a_question_about_one_row_shows_that_row_first(village: Page, question: 
 
 
 @pytest.mark.parametrize(
-    "question", ["村长的车多少钱", "医保一年交多少钱", "今年十二月的支出有多少", "村小教师每月发多少"]
+    "question",
+    [
+        "村长的车多少钱",
+        "医保一年交多少钱",
+        "今年十二月的支出有多少",
+        "村小教师每月发多少",
+        "明天会下雨吗",
+    ],
 )
 def test_a_question_without_an_answer_is_told_so_and_whom_to_ask(village: Page, question: str):
     hits = ask(village, question)
@@ -576,7 +606,11 @@ def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_o
         ("特困几户", "[data-answer]", "另有低保 5 户"),
         ("欠清溪文印店多少", "[data-search-hits] li", "期末余额 0 元"),
         ("果园欠不欠钱", "[data-search-hits]", "尚欠 8,400 元"),
-        ("办低保要啥材料", "[data-search-hits] li", "网上办 能"),
+        ("低保能网上办吗", "[data-search-hits]", "网上办 能"),
+        ("五组路灯补齐", "[data-search-hits] li", "五组路灯补齐，未开始"),
+        ("鱼塘护栏装好了吗", "[data-search-hits] li", "正在落实"),
+        ("果园面积", "[data-search-hits]", "面积 84 亩"),
+        ("今年分红每人分多少", "article > :is(section, .ask):visible", "每份分 50 元"),
     ],
 )
 def test_a_reply_has_what_qualifies_its_figure(village: Page, question: str, where: str, words: str):

@@ -7,13 +7,16 @@ import json
 import re
 from dataclasses import replace
 from datetime import date
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from generator._internal.model.site import Page, Site
-from generator._internal.site.search.search_text import CELL, lists_persons
+from generator._internal.site.search.answer_index import answers_file
+from generator._internal.site.search.search_text import CELL, FOLD, lists_persons
 from generator._internal.site.village_data import VillageData
+from tests.support.pages.corrections import LINE, ROWS, Corrections
 from tests.support.pages.drawing import SmallCounty, file_at, ledger, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.posted_list import LIST, NAMES, POSTED
@@ -89,7 +92,8 @@ def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: di
             found = [Parsed(page.content).text] * (first + len(lines))
         for place, line in enumerate(lines, start=first):
             # A number is told with the name of its column, which stands beside it on a phone only.
-            cells = [cell.removesuffix(" 元").split(" ")[-1] for cell in line.split(CELL) if cell]
+            own = (cell for cell in line.split(CELL) if cell not in ("", FOLD))
+            cells = [re.sub(r"(?<=\d) \D+$", "", cell).split(" ")[-1] for cell in own]
             text = bare(found[place])
             assert [cell for cell in cells if briefly(cell, url) not in text] == [], (url, place)
             checked += 1
@@ -159,6 +163,35 @@ def test_nobody_who_stood_for_election_is_found_by_name(
     found = everything_found(replace(site, files=others)) + str(asked)
 
     assert [name for name in names if name in found] == []
+
+
+def correction_note(corrections: Corrections, path: str, versions: list[str]) -> str:
+    """Return what the card of corrections says of the change between two versions of a file."""
+    for day, text in zip(("2026-10-02", "2026-10-12"), versions, strict=True):
+        corrections.county.put(path, text)
+        corrections.records.commit(day, "更正\n\n更正原因: 抄错\n")
+    answers = json.loads(answers_file(corrections.book()).content)
+    return str(next(one for one in answers if one["url"] == "corrections/")["lines"][0][2])
+
+
+@pytest.mark.parametrize(
+    ("label", "note"),
+    [("垃圾清运费", "垃圾清运费：580元 → 850元；原因：抄错"), ("付张建国劳务费", "原因：抄错")],
+)
+def test_the_card_of_corrections_tells_old_and_new_but_no_name(tmp_path: Path, label: str, note: str):
+    versions = [ledger(ROWS[0], f"5,{label},村集体,银行,办公费,,{n}.00,{1000 - n}.00") for n in (580, 850)]
+
+    assert correction_note(Corrections(tmp_path / "county"), "finance/2026-09.csv", versions) == note
+
+
+def test_the_card_of_corrections_tells_no_cell_of_a_table_about_households(tmp_path: Path):
+    table = "编号,日期,户号,项目,事由,得分,扣兑,结余,审定\nJ-0001,2026-01-01,LH-1-003,期初,评定,,,{},评议组\n"
+    corrections = Corrections(tmp_path / "county")
+    corrections.county.register(LINE.replace("财务收支,2026-09", "points,2026"))
+
+    assert (
+        correction_note(corrections, "points/2026.csv", [table.format(n) for n in (30, 50)]) == "原因：抄错"
+    )
 
 
 def test_search_finds_only_the_title_of_a_held_back_table(county: SmallCounty):

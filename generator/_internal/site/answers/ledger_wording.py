@@ -79,6 +79,11 @@ class Ledgers:
         rows = [(category, sum(shares.values(), ZERO), shares) for category, shares in sums.items()]
         return sorted(rows, key=lambda row: (-row[1], row[0]))
 
+    def category_lines(self, side: str) -> tuple[AnswerLine, ...]:
+        """Return a line for each category of income or expense that has a sum."""
+        sums = ((translate_term(name), value) for name, value, _shares in self.by_category(side) if value)
+        return tuple(money_line(name or _("没有写"), value) for name, value in sums)
+
     @cached_property
     def payments(self) -> list[Payment]:
         """Return the payments, largest first."""

@@ -170,11 +170,7 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
         ("spending", "expense", _("{period}的钱花到哪里去了？"), _("一共支出 {amount}。"), _("一共支出")),
     ):
         total = books.total(side)
-        lines = tuple(
-            money_line(translate_term(category) or _("没有写"), value)
-            for category, value, _shares in books.by_category(side)
-            if value
-        )
+        lines = books.category_lines(side)
         said = text.format(amount=yuan(total))
         details = (_surplus(total, books.total("expense")),) if side == "income" else ()
         answer = wording.answer(name, question.format(period=title), said, heading, total)

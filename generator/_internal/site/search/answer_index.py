@@ -15,6 +15,7 @@ from generator._internal.model.site import ANSWERS, File
 from generator._internal.site.answers.answer import Answer, AnswerLine
 from generator._internal.site.answers.documents import changes_of
 from generator._internal.site.answers.event_answers import EVENTS
+from generator._internal.site.answers.ledger_wording import Ledgers
 from generator._internal.site.answers.named_persons import has_private_lines, lists_persons, names_somebody
 from generator._internal.site.answers.time_spans import source_of
 from generator._internal.site.answers.village_answers import village_answers
@@ -137,10 +138,18 @@ def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None
         keeps_lines = not answer.may_name_persons or _has_searchable_rows(item)
         kept = answer if keeps_lines else answer._replace(lines=(), lines_title="")
         if not item.is_private:
-            yield kept, None
+            yield _by_category(village_data, kept) if _rule_name(kept) == "month" else kept, None
         elif (until := displayed.get((answer.source, answer.start))) is not None:
             yield kept._replace(lines=tuple(line._replace(url="") for line in kept.lines)), until
     yield from yearly_lists(village_data, displayed)
+
+
+def _by_category(village_data: VillageData, month: Answer) -> Answer:
+    """Return a month's answer with what the money was spent on, if its ledgers give just its total."""
+    own = (one for one in village_data.items[month.item] if one.period.start == month.start)
+    books = Ledgers(village_data, [one for one in own if one.path in village_data.summaries])
+    lines = books.category_lines("expense") if books.total("expense") == month.value else ()
+    return month._replace(lines=lines, lines_title=_("钱花在哪")) if len(lines) > 1 else month
 
 
 def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:

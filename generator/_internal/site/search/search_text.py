@@ -16,13 +16,14 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import Table
 from generator._internal.site.answers.named_persons import lists_persons
 from generator._internal.site.parts.html_tables import format_cell, format_column
-from generator._internal.site.parts.number_text import YUAN, day, in_unit
+from generator._internal.site.parts.number_text import day, in_unit
 from generator._internal.site.rules.articles import read_articles
 from generator._internal.site.village.period.article_jumps import is_rule_book
 
 # The kinds of anchor of a line: none, or the n-th table row, article or step of the page.
 PLAIN, ROW, ARTICLE, STEP = "", "r", "a", "s"
 CELL = "\t"  # no blank between cells: two numbers side by side would look like one long one
+FOLD = "|"  # a cell of its own, after those that the schema names under ``row``
 Group = tuple[str, int, list[str]]  # kind of anchor, index of the first line, lines
 
 _SENTENCE_START, _SENTENCE_END = '<p class="say">', "</p>"
@@ -30,10 +31,11 @@ _TAG = re.compile(r"<[^>]*>")
 _OFFICIALS = ("candidate", "member")
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
 _ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
+_PART_ORDER = ("title", "state", "outcome", "amount", "notes", "facts")
 _UNINDEXED_ROLES = ("balance", "receipts", "meeting", "changes")
 _CLOSING_ROLES, _CLOSING_HEADINGS = ("closing", "balance"), ("结存", "结余")
 _NOES = ("否", "不能")
-_ORDINAL = "[0-9]"
+_ORDINAL, _ORDINAL_HEADING = "[0-9]", "序号"
 # The heading of a row's own day. Any other date is a deadline, a start or the like, and needs its heading.
 _OWN_DAY = "日期"
 _TRANSFERS = {"income": "转入", "expense": "转出"}
@@ -106,7 +108,7 @@ def _rate_lines(table: Table, rule: EntitlementRule) -> Iterator[str]:
 
 
 def searchable_rows(table: Table) -> list[str]:
-    """Return each row as one line: when, what and how much, then the other cells.
+    """Return each row as one line: what its folded row shows, or when, what and how much; then the rest.
 
     A table that names persons yields no lines.
     """
@@ -117,15 +119,27 @@ def _row_lines(table: Table, transfers: Sequence[bool]) -> list[str]:
     fields = [field for field in _columns(table.schema) if field.name in table.texts]
     if not fields:
         return []
-    columns = [_cells(field, table, transfers) for field in fields]
+    cells = {field.name: _cells(field, table, transfers) for field in fields}
+    told = [cells.pop(name) for name in _told_columns(table.schema) if name in cells]
+    columns = [*told, [FOLD] * len(table), *cells.values()] if told else cells.values()
     lines = list(map(CELL.join, zip(*columns, strict=True)))
     if "\n" in "".join(lines):
         lines = [one_line(line) for line in lines]
     return lines
 
 
+def _told_columns(schema: TableSchema) -> list[str]:
+    """Return the columns of a folded row; none of a ledger, whose cells are added up by their position."""
+    row = None if _is_ledger(schema) else schema.row
+    return [name for part in _PART_ORDER for name in row.named(part)] if row else []
+
+
+def _is_ledger(schema: TableSchema) -> bool:
+    return all(map(schema.name_of, ("date", "income", "expense")))
+
+
 def cell_roles(table: Table) -> list[str]:
-    """Return the roles of the cells in each of a table's ``searchable_rows``."""
+    """Return the roles of the cells in each of a ledger's ``searchable_rows``."""
     return [field.role for field in _columns(table.schema) if field.name in table.texts]
 
 
@@ -153,8 +167,9 @@ def _position_of(field: Field) -> int:
 def _is_unindexed(field: Field, schema: TableSchema) -> bool:
     """Return whether a column is left out: ordinals, running balances, links, officials' names."""
     if field.role == "balance":
-        return all(schema.name_of(role) for role in ("date", "income", "expense"))
+        return _is_ledger(schema)
     is_ordinal = not field.role and str(field.constraints.get("pattern", "")).startswith(_ORDINAL)
+    is_ordinal |= field.name == _ORDINAL_HEADING
     return is_ordinal or field.role in _UNINDEXED_ROLES or names_officials(field)
 
 
@@ -164,7 +179,7 @@ def _cells(field: Field, table: Table, transfers: Sequence[bool]) -> Sequence[st
         return list(map(translate_term, texts))
     if not field.is_numeric:
         return [_labelled(field, text) for text in texts] if _needs_heading(field) else texts
-    unit = f" {field.unit}" if field.unit == YUAN else ""
+    unit = f" {field.unit}" if field.unit else ""
     # A zero is nothing to look for, unless it is what is left.
     is_closing = field.role in _CLOSING_ROLES or field.name in _CLOSING_HEADINGS
     cells = [

@@ -14,8 +14,7 @@ from generator._internal.site.search.village_search import compact, search_url
 _MOST_LINES = 6
 _WHICH = ("哪个村", "哪些村", "哪几个村")
 _LATE = ("没按时", "没按时公开", "公开晚了", "公开迟了", "逾期了", "逾期没公开", "还没公开")
-_CORRECTED = ("改过数", "改过账", "改过数字", "更正过")
-_ASKED_OF_CHANGES = ("哪些数改过", "哪些数字改过", "改过哪些数")
+_CORRECTED = ("改过数", "改过账", "改过数字", "改过哪些数", "改过哪些数字", "更正过")
 
 
 def township_answers_file(
@@ -52,11 +51,7 @@ def township_answers_file(
         _entry(
             township,
             corrected,
-            (
-                _("{township}各村哪些数改过？"),
-                *(who + what for who in _WHICH for what in _CORRECTED),
-                *_ASKED_OF_CHANGES,
-            ),
+            (_("{township}各村哪些数改过？"), *(who + what for who in _WHICH for what in _CORRECTED)),
             _naming(_("{township}各村里，网页上有更正记录的是{names}。"), township, corrected)
             or _("暂无更正"),
             *(remarks[slug] for slug in unbuilt),

@@ -25,6 +25,8 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     [/钱(?=.{0,4}哪[里儿]?来)/, "收入"],
     [/欠[着了]?[账帐]/, "欠债"],
     [/[找问](?=谁|哪个)/, ""],
+    // A comparison tells both more and less.
+    [/(比[^多少]*)(?:多了?还是)?少/, "$1多"],
     // A number after a relative is an age.
     [/([爸妈爹娘爷奶婆公伴])(?:今年|都)?([6-9]\d|[六七八九]十[一二三四五六七八九]?)(?![\d一二三四五六七八九多周岁了元块])/, "$1$2岁"]
   ];
@@ -149,7 +151,9 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     if (own >= (isName(term) ? NEAR : RELATED)) return own;
     if (answer.standard && match.isNamed && isFrame(term)) return LIGHT;
     if (isRole(term) || term.isPlace) return 0;
-    if (isTold(match, term)) return TOLD;
+    // Beside the name that it bears on, a word only says that again, unless it could narrow an amount.
+    var isEcho = own && !/\d/.test(answer.sentence) && match.named.every(hasConcept.bind(null, match.subjects));
+    if (isEcho || isTold(match, term)) return TOLD;
     return isBystander(term) && match.isNamed && !isSum(answer) ? LIGHT : 0;
   }
 

@@ -63,10 +63,14 @@ self.cunwuQuestion = function (tables, ownName) {
   function inChinese(text) {
     var words = text.match(/[^\s?.!'’]+/g) || [], found = cut(words.length, 3, function (from, to) {
       var phrase = words.slice(from, to).join(" ");
+      if (/^20\d\d$/.test(phrase)) return { worth: -1, term: phrase + "年" };
       return english.has(phrase) && { worth: -1, term: english.get(phrase) };
     });
-    // English puts the question word and "has" before the subject.
-    return found && found.join("").replace(/^((?:多少钱?|什么)?)(有?)(.+)/, "$3$2$1") || text;
+    // English puts the question word and "has" before the subject, and the time last.
+    if (!found || !/[a-z]/.test(text)) return text;
+    var time = found.filter(function (word) { return /^(\d+|[今去]|上个)[年月]$/.test(word); });
+    var rest = found.filter(function (word) { return !time.includes(word); });
+    return time.reverse().join("") + rest.join("").replace(/^((?:多少钱?|什么|哪里)?)(有?)(.+)/, "$3$2$1") || text;
   }
 
   // 一万二 is 12000, 两千四 2400, 一百零五 105, 二〇二五 2025.
@@ -122,7 +126,7 @@ self.cunwuQuestion = function (tables, ownName) {
       if (years.length) question.isUnsure = true; // 去年这个月
       return word === "上上" ? -2 : word === "上" ? -1 : word === "下" ? 1 : 0;
     }
-    text = text.replace(/[比跟和同与](?:去年|上年|往年|上个?月)(?:相?比较?)?/g, " 相比 ").replace(/上月结转|年终奖|八月十五/g, function (word) { return word.split("").join("\0"); });
+    text = text.replace(/[比跟和同与](?:去年|上一?年|往年|上个?月)(?:相?比较?)?/g, " 相比 ").replace(/上月结转|年终奖|八月十五/g, function (word) { return word.split("").join("\0"); });
     take(COUNT + "年以?前", function (all, count) { years.push(now[0] - numberOf(count)); });
     take("((?:19|20)\\d\\d|二[零〇][零〇一二三四五六七八九]{2})年度?|(?:^|\\b)([12]\\d)年(?![前后])", function (all, year, short) { years.push(year ? numberOf(year) : 2000 + Number(short)); });
     take(Object.keys(YEARS).join("|"), function (word) { question.isRelative = years.push(now[0] + YEARS[word]) > 0; });

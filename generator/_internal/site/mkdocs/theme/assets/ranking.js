@@ -5,7 +5,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   var LINE = 1, TITLE = 1.1, SUBJECT = 1.15, ELSEWHERE = 0.3, BOTH = 0.25, SYNONYM = 0.9, RELATED = 0.55, PAIR = 0.7;
   var KINDS = { "": 1, "?": 0.3, "+": 0.12 }, GENERAL = 0.6, LOOSE = 0.25, AGAIN = 0.62, FLOOR = 0.22, MET = 0.58, HAS_FIGURE = 1.5, IN_BAND = 1.3, OUT_OF_BAND = 0.4;
   // The ledger is what most questions are about; its sums and plans repeat its words.
-  var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 };
+  var FOLDERS = { finance: 1.06, finance_summary: 0.82, finance_plan: 0.85, topics: 0.6 }, MIXED = /^(finance|year)$/;
   var ASKS_AMOUNT = /(?:多少|好多|几多|几个|几块)钱|(?:[花交缴拿发收卖赔补领给分欠]|报销)了?(?:多少|好多|几多)(?![\u3400-\u9fff])/;
   var reader = self.cunwuQuestion(tables, ownName), wordings = [], bySense = new Map(), years = [], answers = [], articles = [];
   // A unit is the subjects of a folder, the title of a page, or a line. `text` has them all, one after another.
@@ -177,10 +177,11 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return recent * (!age ? 0.9 : time.months === 12 ? 0.8 : 0.65);
   }
 
-  // A page of a year says nothing of one of its months, unless the line has a day in that.
+  // A page of a year says nothing of one of its months, unless the line has a day in that; nor of a day that the line lacks.
   function isTimely(unit, question) {
     var time = question.time, period = unit.page.period;
     if (!time || !period) return !time && !question.isVague;
+    if (!time.months && period.months) return (unit.line || "").includes(time.start);
     return period.start <= time.end && period.end >= time.start && (period.months <= Math.max(time.months, 1) || time.months > 1 && Boolean(unit.line) || (unit.line || "").indexOf(time.start.slice(0, 7)) >= 0);
   }
 
@@ -254,6 +255,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
         var line = term.worth[n] * brevity * LINE, around = Math.max(term.worth[page.unit] * TITLE, term.worth[page.folder.unit] * SUBJECT);
         score += Math.max(line, around, (term.onPage.get(page) || 0) * ELSEWHERE) + BOTH * Math.min(line, around);
         if (term.isFirm && (line || around)) isFirm = true;
+        // A whole page's sum is not the sum for one of its folder's many subjects.
+        if (needs.length && !unit.kind && MIXED.test(page.folder.name) && !(term.concept || {}).isGeneral) around = term.worth[page.unit];
         if (term.isSubject && Math.max(term.worth[n], term.isLoose ? 0 : around) < term.full * MET) missed += term.concept && term.met.length ? 1 : 2;
       });
       if (!isFirm) return;
@@ -337,7 +340,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     }
     list.forEach(function (answer) {
       // In English the further ways of asking are Chinese but for their time.
-      answer.asked = answer.asked.map(function (way, n) { return n ? way.replace(/[a-z][a-z ]+/g, reader.inChinese) : way; });
+      answer.asked = answer.asked.map(function (way, n) { return n ? way.toLowerCase().replace(/[a-z][a-z \d]+/g, reader.inChinese) : way; });
       answers.push(answer);
       if (answer.books) years.push(answer);
       answer.asked.map(fold).forEach(function (way) {
@@ -420,14 +423,14 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
 
   // 哪天发 after 分红多少: one way of asking of the same answer has these words, and otherwise only those said before.
   // 去哪领 may mean another answer about the same standard. Returns the answers that the question follows up.
-  // 今年批了谁 after 宅基地怎么批 may mean a list of the same item.
+  // 今年批了谁 after 宅基地怎么批 may mean a list of the same item, and 哪些数改过 after 哪个村没按时 the same villages.
   function followedUp(question, before, cards, today) {
     var keys = question.words.concat(question.free), isSaid = has(keys.concat(before));
     return question.isVague ? [] : answersOf(wordings.filter(function (wording) {
       var own = wording.words.concat(wording.free), answer = wording.answer;
       var isListed = answer.until && covers(wording, question, today);
       if (question.time && !isListed) return false;
-      var isBeside = (answer.standard || isListed) && keys.length && !wording.words.every(has(keys)) && cards.some(function (card) {
+      var isBeside = (answer.standard || isListed || !answer.end) && keys.length && !wording.words.every(has(keys)) && cards.some(function (card) {
         return isListed ? card.url.split("/")[0] === answer.url.split("/")[0] : card.url === answer.url;
       });
       return (isBeside || has(cards)(answer)) && keys.every(has(own)) && own.every(isSaid) && explainsSpare(wording, question);
@@ -479,7 +482,6 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
       before = before.concat(question.words, question.free);
       if (question.time) time = question;
     });
-    if (/同比/.test(reader.readExactly(text, today).text)) reply.cards = reply.cards.map(withComparison);
     reply.offers = reply.offers.filter(function (answer, n, all) { return !has(shown)(answer) && all.indexOf(answer) === n; }).slice(0, MOST_ALIKE);
     return reply;
   }
@@ -543,6 +545,8 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     var found = meaning.answersFor(question, answers, today, function (fit) {
       // What holds now also answers a question about this year.
       var own = fit.answer, holdsNow = (own.standard || !own.money) && !own.flow && !own.timed && exact.time && exact.time.months === 12 && !exact.isEnd && !exact.isVague && exact.time.end >= today && own.end >= exact.time.start;
+      // A year is compared with the year before, and with nothing else.
+      if (own.year && /环比/.test(exact.text)) return false;
       return covers(fit, exact, today) || holdsNow;
     });
     var sure = answersOf(found.sure), quotes = meaning.articlesFor(question, articles, today).map(quoteOf);
@@ -571,6 +575,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   function ask(words, today, lists) {
     var written = fold(words), folded = bySense.has(senseOf(asked(written, today))) ? written : reader.inChinese(written);
     var reply = Object.assign(replyTo(folded, today), { lists: [] });
+    if (/同比/.test(reader.readExactly(folded, today).text)) reply.cards = reply.cards.map(withComparison);
     if (!meaning) return reply;
     var question = meaning.read(folded, today), own = meaning.listsFor(folded, lists, today);
     var told = reply.cards.concat(reply.offers).map(function (answer) { return meaning.listsFor(reader.inChinese(fold(answer.asked[0])), lists, today); });

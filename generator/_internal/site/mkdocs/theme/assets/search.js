@@ -108,6 +108,12 @@
     return parts;
   }
 
+  // Whether a hit is worth showing below an answer. Below a total, a row that only has a word such as 支出 is not.
+  function addsTo(hit, answer) {
+    var isNamed = hit.terms.some(function (term) { return term.isFirm && !(term.concept || {}).isGeneral; });
+    return hit.isWhole && (hit.isTop || hit.url !== "../" + answer.url) && (isNamed || !hit.line || !(answer.flow && answer.money));
+  }
+
   // A village's reply: the computed answers, or the rows that have every word, or else whom to ask and the nearest pages.
   function reply() {
     var text = input.value.trim(), isReady = ranking && !(needsTraditional(text) && !isTraditional && traditional !== false);
@@ -115,7 +121,7 @@
     var others = namedIn(text);
     if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
-    hits = found.hits.filter(function (hit) { return !cards.some(function (answer) { return !hit.isWhole || !hit.isTop && hit.url === "../" + answer.url; }); });
+    hits = found.hits.filter(function (hit) { return cards.every(addsTo.bind(null, hit)); });
     hits.forEach(function (hit) {
       if (hit.note && cards.some(function (answer) { return hit.note.includes(answer.sentence); })) hit.note = "";
     });
@@ -132,7 +138,9 @@
     var answers = answersOf(found), offers = found.offers.length ? [drawing.offersOf(found.offers, onOfferedCard, isUnanswered)] : [];
     var heading = hits.length ? [make("h2", "", null, isTold ? words.also : isAnswered ? words.recorded : words.nearest)] : [];
     var callsFirst = isUnanswered || found.seeksHelp && !cards.length, leads = isTold && !callsFirst;
-    put(others.map(function (village) { return wayTo(village, text); }).concat(leads ? answers : []), count);
+    // The one standard that may have been meant is worth more than the telephone.
+    var nearest = isUnanswered && !found.seeksHelp && found.offers.length === 1 && found.offers[0].standard ? offers.splice(0) : [];
+    put(others.map(function (village) { return wayTo(village, text); }).concat(leads ? answers : nearest), count);
     put((leads ? offers : isTold ? answers.concat(offers) : offers.concat(answers)).concat(heading), list);
     if (whom) {
       var calls = callsFirst || found.asksForLists || cards.some(function (answer) { return answer.isNear || answer.isOfCounty; });
@@ -166,12 +174,16 @@
     return element;
   }
 
-  // A row as a phrase: its first cells, those with a sum, a deadline, a yes or a no, and those where the query was met.
+  // A row as a phrase: the cells before its fold, those with a sum, and those where the rest of the query was met.
+  // Without a fold its first cells lead, and those with a deadline, a yes or a no.
   // Its day loses the year only if that is the year of its record.
   function phraseOf(hit) {
-    return hit.line.split("\t").filter(Boolean).filter(function (cell, n) {
-      return ranking.marksIn(fold(cell), hit.terms).length || !/^[A-Z]+[\d-]+$/.test(cell) && (n < 3 || /\d ?元|(?:限|期|止)日? \d{4}-|^\S+ (?:[是否]|不?能)$/.test(cell));
-    }).join("，").replace(/\.00(?= ?元)/g, "").replace(/\b(\d{4})-(\d\d)-(\d\d)\b/g, function (_, year, month, day, at) {
+    var cells = hit.line.split("\t").filter(Boolean), folded = cells.indexOf("|");
+    var told = fold(cells.slice(0, folded + 1).join()), untold = hit.terms.filter(function (term) { return !ranking.marksIn(told, [term]).length; });
+    return cells.filter(function (cell, n) {
+      if (/\d ?元/.test(cell) || ranking.marksIn(fold(cell), untold).length) return true;
+      return folded >= 0 ? n < folded : !/^[A-Z]+[\d-]+$/.test(cell) && (n < 3 || /(?:限|期|止)日? \d{4}-|^\S+ (?:[是否]|不?能)$/.test(cell));
+    }).join("，").replace(/\.00(?=元| [\u4e00-\u9fff])/g, "").replace(/\b(\d{4})-(\d\d)-(\d\d)\b/g, function (_, year, month, day, at) {
       var name = /month_name/.test(words.date) && new Date(year, month - 1).toLocaleString(document.documentElement.lang, { month: "long" });
       return say(!at && year === hit.year ? words.day : words.date, { year: year, month: Number(month), month_name: name, day: Number(day) });
     });
