@@ -35,7 +35,7 @@ disclosure:
       say: "固定资产原值合计 {原值:sum}。"
       also:
         - {say: "净值合计 {净值:sum}。"}
-        - {where: {使用状况: [已处置]}, say: "其中 {count}已经处置。"}
+        - {where: {使用状况: [已处置]}, say: "表里有 {count}已经处置。"}
         - {where: {使用状况: [已处置]}, having: 净值, say: "已处置的净值 {净值:sum}也算在里面。"}
       heading: 固定资产净值
       figure: "净值:sum"

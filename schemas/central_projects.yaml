@@ -31,7 +31,7 @@ disclosure:
       time: to_date
       say: "中央财政项目总资金 {总资金:sum}。"
       also:
-        - {say: "其中中央资金 {中央资金:sum}。"}
+        - {say: "总资金里中央资金 {中央资金:sum}。"}
         - {say: "已使用 {已使用:sum}。"}
         - {say: "用在{项目:list}。"}
       heading: 总资金

@@ -29,7 +29,7 @@ primaryKey: [合同号]
 row: {title: 标的, outcome: 承包方, amount: 年租金, facts: [到期日, 合同总额], state: 状态, done: [执行中], remaining: 欠收}
 disclosure:
   category: assets
-  question: 村里的塘、地、门面包给了谁、租金多少、收齐没有？
+  question: 村里的塘、地、门面包给了谁、租金多少、本年的收齐没有？
   layout: register
   called: [承包合同, 经济合同, 租赁合同, 合同台账, 合同公示, 合同一览, 合同登记, 合同清单, 合同明细, 合同情况, 出租台账, 出租情况, 租赁情况, 承包情况, 发包情况, 租赁台账, 承包台账, 发包台账, 流转合同, 流转台账, 出租公示, 租赁公示, 承包费收缴, 租金收缴]
   cadence: yearly
@@ -46,15 +46,15 @@ disclosure:
   answers:
     all:
       asked: [村里有哪些合同, 承包费一共多少钱, 承包费一年收多少钱, 承包费收了多少钱, "{year}年承包费收了多少钱", 租金收齐没有, 集体的东西都包给谁了]
-      counts: 份
+      counts: 份合同
       time: record
-      say: "承包租赁合同共 {count}。"
+      say: "承包租赁共 {count}。"
       also:
         - {say: "本年应收 {本年应收:sum}，已收 {已收:sum}。"}
         - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
-        - {having: 欠收, say: "{标的:list}还有 {欠收:sum}没有收到。"}
-      heading: "{year}年已收"
+        - {having: 欠收, say: "本年应收的钱里，{标的:list}还有 {欠收:sum}没有收到。"}
+      heading: "{year}年的租金已收"
       figure: "已收:sum"
       lines:
         title: 包给谁，一年多少钱
@@ -87,7 +87,7 @@ disclosure:
       asked: [谁没交承包费, 谁欠承包费, 谁欠租金, 谁的承包费没交, 哪个承包费没交, 哪些租金没收上来, 有没有拖欠租金的]
       having: 欠收
       time: record
-      say: "{标的:list}还有 {欠收:sum}没有收到。"
+      say: "本年应收的钱里，{标的:list}还有 {欠收:sum}没有收到。"
       none: 表中没有本年欠收的承包费和租金。
       heading: "{year}年还没有收到"
       figure: "欠收:sum"
@@ -97,8 +97,8 @@ disclosure:
       asked: [干部亲戚包了什么, 有没有干部自己承包, 承包的人和干部有没有关系]
       time: record
       where: {关系: [村干部, 村干部近亲属]}
-      counts: 份
-      say: "写明承包方是村干部或者近亲属的合同有 {count}。"
+      counts: 份合同
+      say: "写明承包方是村干部或者近亲属的有 {count}。"
       also:
         - {where: {关系: [村干部]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}
         - {where: {关系: [村干部近亲属]}, say: "{标的:list}的承包方是{关系}，见合同 {合同号:list}。"}

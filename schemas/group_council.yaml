@@ -26,6 +26,7 @@ disclosure:
     summary:
       asked: [组里议了什么事, 小组议事会开了几次]
       top: 日期
+      time: record
       rows: each
       say: "{组}议了「{议题:brief}」：{结果:brief}。"
   laws:

@@ -34,7 +34,7 @@ disclosure:
       say: "征地收到补偿 {收到:sum}。"
       also:
         - {say: "分到户 {分配到户:sum}，集体留用 {集体留用:sum}，还没有分 {未分配:sum}。"}
-        - {having: 不经村账, say: "其中 {不经村账:sum}不经村账。"}
+        - {having: 不经村账, say: "收到的钱里 {不经村账:sum}不经村账。"}
       heading: 收到征地补偿
       figure: "收到:sum"
       lines: {title: 各种补偿, by: 补偿种类, figure: "收到:sum", note: "分到户 {分配到户:sum}"}

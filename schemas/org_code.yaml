@@ -25,9 +25,9 @@ disclosure:
     summary:
       question: 统一社会信用代码是多少？
       asked: [村委会的信用代码是多少]
-      say: "{名称:latest}最近一次发证是{发证日:latest}。"
+      say: "统一社会信用代码是 {统一社会信用代码:latest}。"
       also:
-        - {say: "统一社会信用代码是 {统一社会信用代码:latest}。"}
+        - {say: "{名称:latest}最近一次发证是{发证日:latest}。"}
   laws:
     credit_code: {rules: [{column: 统一社会信用代码, prefixes: ["54", "55"]}]}
     date_order: {rules: [{dates: [发证日, 有效期止]}]}

@@ -25,7 +25,7 @@ disclosure:
     summary:
       question: 各户一共得了多少积分？
       asked: [积分一共有多少, 积分换了多少]
-      say: "各户原有 {结余:opening}，又得 {得分:sum}，扣分和兑换 {扣兑:sum}，结余 {结余:closing}。"
+      say: "所有户合计原有 {结余:opening}，又得 {得分:sum}，扣分和兑换 {扣兑:sum}，结余 {结余:closing}。"
   laws:
     running_balance: {by: [户号]}
     continuity: {by: [户号]}

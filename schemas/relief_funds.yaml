@@ -13,6 +13,7 @@ fields:
   - {name: 使用, type: number, step: "0.01", example: "112", aliases: [本期使用], constraints: {required: true, minimum: "0"}}
   - {name: 结存, type: number, step: "0.01", example: "8", aliases: [期末结存], derived: true, constraints: {required: true, minimum: "0"}}
   - {name: 折合金额, type: number, unit: 元, step: "0.01", example: "9600.00", role: amount, constraints: {minimum: "0"}}
+  - {name: 不经村账, type: number, unit: 元, step: "0.01", role: off_books, optional: true, description: 本期的钱里，由别的单位直接付或代管的, constraints: {minimum: "0"}}
   - {name: 用途, type: string, example: 受淹 56 户每户 2 袋, constraints: {required: true, maxLength: 100}}
   - {name: 发放日, type: date, example: "2026-07-03"}
   - {name: 保管, type: string, example: 村保管员}
@@ -32,6 +33,7 @@ disclosure:
       say: "救灾救助款物有{名称:list}。"
       also:
         - {where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}，结存 {结存:sum}。", none: 没有资金类款项。}
+        - {where: {种类: [资金]}, having: 不经村账, say: "本期的钱里 {不经村账:sum}不经村账，涉及的款项结存 {结存:sum}。"}
         - {where: {种类: [资金]}, having: 上期结存, say: "资金的上期结存 {上期结存:sum}。"}
         - {over: year, where: {种类: [资金]}, say: "资金收到 {接收:sum}，用了 {使用:sum}。"}
   laws:

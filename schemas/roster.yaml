@@ -42,7 +42,11 @@ disclosure:
       part: 名单
       say: "任职人员（含名册上的小组长）共 {姓名:persons}。"
       also:
-        - {say: "任期：{任期}。"}
+        - {part: 名单, where: {组织: [党组织]}, say: "{组织}的任期到{届满日:list}。"}
+        - {part: 名单, where: {组织: [村民委员会]}, say: "{组织}的任期到{届满日:list}。"}
+        - {part: 名单, where: {组织: [居民委员会]}, say: "{组织}的任期到{届满日:list}。"}
+        - {part: 名单, where: {组织: [村民小组]}, say: "{组织}的任期到{届满日:list}。"}
+        - {part: 名单, where: {组织: [居民小组]}, say: "{组织}的任期到{届满日:list}。"}
       lines: {title: 谁任什么职, by: 姓名, note: "{职务:list}"}
     post:
       question: "谁是{职务}？"

@@ -55,7 +55,7 @@ disclosure:
       each: 项目
       time: record
       rows: several
-      say: "{项目}的标准有 {count}。"
+      say: "{项目}按{单位:list}算，各条标准 {标准:smallest}起。"
       also:
         - {rows: each, say: "{对象}：每{单位} {标准}。"}
         - {say: "发放时间：{发放时间}。"}

@@ -25,6 +25,11 @@ disclosure:
   applies_to: [village, community]
   basis: {village: [VC18-30, VC25-18, VC25-35], community: [RC25-17, RC25-34]}
   answers:
+    committee:
+      question: 村（居）委会的年龄、性别结构怎样？
+      where: {组织: [村民委员会, 居民委员会]}
+      rows: each
+      say: "{组织}（{届次}）：{人数}，女 {女}，35 岁及以下 {三十五岁及以下}。"
     summary:
       asked: [班子有几个人, 班子里有几个女的]
       say: "表里列了{组织:list}的人数和构成。"

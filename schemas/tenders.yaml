@@ -49,7 +49,7 @@ disclosure:
       also:
         - {say: "参加报价 {报价家数}。"}
         - {say: "控制价 {控制价}。"}
-      heading: 中选价
+      heading: "{项目}中选价"
       figure: 中选价
       lines: {title: 各家报价, by: 单位, figure: 报价, part: 报价, qualifiers: [{say: "{结果}"}, {where: {是否合格: [不合格]}, say: "{是否合格}"}]}
   laws:

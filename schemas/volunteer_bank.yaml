@@ -26,7 +26,7 @@ disclosure:
     summary:
       question: 爱心银行一共存了多少小时？
       asked: [爱心银行存了多少小时, 志愿时长还剩多少]
-      say: "志愿者原有 {结余:opening}，又存入 {存入:sum}，支取 {支取:sum}，结余 {结余:closing}。"
+      say: "所有志愿者合计原有 {结余:opening}，又存入 {存入:sum}，支取 {支取:sum}，结余 {结余:closing}。"
   laws:
     running_balance: {by: [志愿者]}
     continuity: {by: [志愿者]}

@@ -60,9 +60,9 @@ disclosure:
       also:
         - {where: {类别: [低保]}, say: "保障 {保障人数:sum}。"}
         - {where: {类别: [低保], 单位: [月]}, having: 数量, say: "按月发的每户每月 {标准:range}，发 {数量:range}。"}
-        - {where: {类别: [低保], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
+        - {where: {类别: [低保], 金额: ["0"]}, say: "{类别}有 {count}这次的金额是 0。"}
         - {where: {类别: [低保]}, say: "本次合计 {金额:sum}。"}
-        - {where: {类别: [低保]}, this_year: 起始年月, say: "其中{year}年新纳入 {count}。"}
+        - {where: {类别: [低保]}, this_year: 起始年月, say: "{类别}{year}年新纳入 {count}。"}
         - {where: {类别: [特困供养]}, say: "另有特困供养 {count}，{金额:sum}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}，{金额:sum}。"}
       heading: 低保
@@ -76,9 +76,9 @@ disclosure:
       also:
         - {where: {类别: [特困供养]}, say: "保障 {保障人数:sum}。"}
         - {where: {类别: [特困供养], 单位: [月]}, having: 数量, say: "按月发的每户每月 {标准:range}，发 {数量:range}。"}
-        - {where: {类别: [特困供养], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
+        - {where: {类别: [特困供养], 金额: ["0"]}, say: "{类别}有 {count}这次的金额是 0。"}
         - {where: {类别: [特困供养]}, say: "本次合计 {金额:sum}。"}
-        - {where: {类别: [特困供养]}, this_year: 起始年月, say: "其中{year}年新纳入 {count}。"}
+        - {where: {类别: [特困供养]}, this_year: 起始年月, say: "{类别}{year}年新纳入 {count}。"}
         - {where: {类别: [低保]}, say: "另有低保 {count}，{金额:sum}。"}
         - {where: {类别: [临时救助]}, say: "另有临时救助 {count}，{金额:sum}。"}
       heading: 特困供养
@@ -104,7 +104,7 @@ disclosure:
       where: {类别: [临时救助]}
       say: "名单上临时救助 {count}，合计 {金额:sum}。"
       also:
-        - {where: {类别: [临时救助], 金额: ["0"]}, say: "其中 {count}这次的金额是 0。"}
+        - {where: {类别: [临时救助], 金额: ["0"]}, say: "{类别}有 {count}这次的金额是 0。"}
       heading: 临时救助合计
       figure: "金额:sum"
   laws:

@@ -87,4 +87,4 @@ def test_of_two_like_payments_only_a_voucher_says_which_was_taken_back(county, u
 def test_a_quarter_s_statement_says_how_much_of_its_total_only_passed(config):
     lead = item_answers(open_village(config, "fengxiang"), "finance_summary")[0]
 
-    assert "其中借入款、代收代付、押金 7,360 元，不是挣的。" in lead.details
+    assert "收入里有借入款、代收代付、押金 7,360 元，不是挣的。" in lead.details

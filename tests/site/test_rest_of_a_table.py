@@ -40,6 +40,7 @@ def test_a_scheme_of_several_rows_gives_each_rate_with_whom_it_is_for(county: Sm
 
     assert said["graded_scheme/种粮补贴"].endswith("种粮农户：每亩 100 元。种双季稻的另加：每亩 20 元。")
     assert "「农机补贴」有 7 条，请逐条看原表" in said["graded_scheme/农机补贴"]
+    assert "农机补贴按户算，各条标准 1 元起。" in said["graded_scheme/农机补贴"]
 
 
 def test_different_rates_are_told_with_what_each_is_for(county: SmallCounty):

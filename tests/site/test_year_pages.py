@@ -180,6 +180,7 @@ def test_only_the_months_of_both_years_are_compared(county: SmallCounty):
     )
 
     assert "只比两年都有账的2月。收入少了300元。支出多了30元。" in text_of(county.site(), "year/")
+    assert "2026年2月支出" in text_of(county.site(), "year/")
 
 
 def test_a_held_back_month_is_named_and_none_of_it_is_shown(county: SmallCounty):

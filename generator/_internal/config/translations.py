@@ -169,10 +169,10 @@ def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) 
                 messages[message] = forms[0]
                 if path.parent.name == "locale":  # a county's translation outlasts a change of blanks
                     messages.setdefault(message.replace(" ", ""), forms[0])
-                if len(forms) > 1:
-                    plurals[message] = forms
+            if len(forms) > 1 or message in plurals:
+                plurals[message] = forms
             if is_term or path.parent.name == "locale":
-                terms[message] = forms[0]
+                terms[message] = forms[-1]
     name, is_rtl = name_and_direction(code, header)
     return Language(code, name, messages, terms, plurals, plural_of, is_rtl)
 

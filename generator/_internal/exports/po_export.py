@@ -72,7 +72,7 @@ def state_of(config: CountyConfig, language: str) -> TranslationStatus:
         forms = (
             county.get((message, context)) or county.get((message, "")) or package.get((message, context), ())
         )
-        entries.append(TranslationEntry(message, context, forms, locations, is_counted))
+        entries.append(TranslationEntry(message, context, forms, locations, is_counted or len(forms) > 1))
     current = {entry.message for entry in entries}
     missing = tuple(entry.message for entry in entries if not entry.forms)
     unknown = tuple(dict.fromkeys(message for message, _context in county if message not in current))

@@ -39,9 +39,11 @@ def ngettext(message: str, number: int) -> str:
     return _(message) if language is None else language.counted(message, number)
 
 
-def translate_term(text: str) -> str:
-    """Return a term of the schemas or settings (a title, column or category) in the current language."""
+def translate_term(text: str, figure: str = "") -> str:
+    """Return a term of the schemas or settings in the current language; a unit as it follows ``figure``."""
     language = _language.get()
+    if language is not None and figure.isdecimal() and text in language.plurals:
+        return language.counted(text, int(figure))
     return _terms.get().get(text, text) if language is None else language.terms.get(text, text)
 
 

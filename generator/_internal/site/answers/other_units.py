@@ -10,6 +10,7 @@ from generator._internal.model.answer_rule import COUNT, pieces_of
 from generator._internal.site.answers.figures import Rows, figure_of
 from generator._internal.site.answers.named_persons import lists_persons, names_somebody
 
+_NO_WORTH = ("standard", "off_books")
 _MOST_NAMED = 2
 
 
@@ -39,7 +40,7 @@ def not_in_money(rows: Rows) -> Iterator[str]:
         text = _("、").join(_("「{label}」").format(label=name) for name in names)
     else:
         text = _("{count} 行").format(count=len(rows.rows))
-    columns = [one.name for one in schema.fields if money_factor(one.unit or "") and one.role != "standard"]
+    columns = [f.name for f in schema.fields if money_factor(f.unit or "") and f.role not in _NO_WORTH]
     if len(columns) == 1 and (worth := figure_of(rows, columns[0], "sum")) and not worth.blank:
         text = _("{text}（{qualifiers}）").format(
             text=text, qualifiers=f"{translate_term(columns[0])} {worth.text}"

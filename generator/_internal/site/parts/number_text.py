@@ -34,14 +34,14 @@ def in_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit: 12,345.60 元."""
     if unit == YUAN:
         return _("{figure} 元").format(figure=figure)
-    return _("{figure} {unit}").format(figure=figure, unit=translate_term(unit))
+    return _("{figure} {unit}").format(figure=figure, unit=translate_term(unit, figure))
 
 
 def close_to_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit as a cell has it, in Chinese without a space: 3个月."""
     if unit == YUAN:
         return _("{figure}元").format(figure=figure)
-    word = _("个月") if unit == _MONTH else translate_term(unit)
+    word = _("个月") if unit == _MONTH else translate_term(unit, figure)
     return _("{figure}{unit}").format(figure=figure, unit=word).strip()
 
 

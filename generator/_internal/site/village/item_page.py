@@ -17,7 +17,7 @@ from generator._internal.model.site import Page
 from generator._internal.model.table import ZERO
 from generator._internal.site.answers.answer import Answer
 from generator._internal.site.answers.page_answers import card_of, description_of
-from generator._internal.site.answers.time_spans import begun, counted_once
+from generator._internal.site.answers.time_spans import begun, counted_once, months_of, months_text
 from generator._internal.site.answers.village_answers import item_lead
 from generator._internal.site.elections.election_view import TeamCard, current_card
 from generator._internal.site.entitlement.calculator import CalculatorView, item_calculator
@@ -324,12 +324,11 @@ def _year_totals(amounts: dict[Period, _IncomeExpense]) -> Iterator[tuple[str, _
         (period.start.month, period.end.month): period for period in amounts if period.end.year == year - 1
     }
     last_year = [before.get((period.start.month, period.end.month)) for period in this_year]
-    if None in last_year:
+    if None in last_year or len(this_year) == 1:
         return
-    last = max(period.end.month for period in this_year)
     for row_year, periods in ((year, this_year), (year - 1, last_year)):
         pairs = [amounts[period] for period in periods if period is not None]
-        title = _("{year}年到{month}月").format(year=row_year, month=last)
+        title = _("{year}年{months}").format(year=row_year, months=months_text(months_of(this_year)))
         yield title, (sum((pair[0] for pair in pairs), ZERO), sum((pair[1] for pair in pairs), ZERO))
 
 

@@ -38,6 +38,11 @@ class Entry:
         """Return the typed cell of the column ``name``; None where there is no such column."""
         return self.table.column(name)[self.index] if name and name in self.table.values else None
 
+    @property
+    def is_owed(self) -> bool:
+        """Return whether the row has a balance of its own that is not zero; a ledger's is its account's."""
+        return self.table.schema.rows.accounts is None and bool(self.text("balance"))
+
     def goes_on_in(self, later: Entry) -> bool:
         """Return whether a row of a later table is about the same thing."""
         return is_same_thing(*(Row(one.resource, one.table, one.index) for one in (self, later)))

@@ -16,10 +16,12 @@ from generator._internal.site.answers.remarks.in_force import standing_of
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.parts.html_tables import format_cell
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import plain_amount
+from generator._internal.site.parts.number_text import in_unit, plain_amount
 from generator._internal.site.renderer import relative_link_function
-from generator._internal.site.village.thing_finder import Thing, ThingId
+from generator._internal.site.village.thing_finder import Entry, Thing, ThingId
 from generator._internal.site.village_data import VillageData
+
+_AMOUNT_ROLES = ("income", "expense", "amount", "closing")
 
 
 def linked_cells(
@@ -71,13 +73,39 @@ def _linked(text: str, thing: Thing, target: str) -> str:
 
 
 def things_named(village_data: VillageData, resource: Resource) -> tuple[ListLink, ...]:
-    """Return links to the things that a document names."""
+    """Return links to the things that a document names, or to what is owed on a table's own."""
     table = village_data.tables.get(resource.path)
     if table is None or not resource.item.is_document:
-        return ()
+        return tuple(_arrears(village_data, resource))
     things = village_data.things.by_id.values()
     named = (thing for thing in things if any(one.resource is resource for one in thing.others))
     return tuple(thing_line(village_data, thing) for thing in named)
+
+
+def _arrears(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
+    """Yield what the newest record of another register says is still owed on a table's things."""
+    for thing in village_data.things.by_id.values() if resource.item.things else ():
+        for entry in thing.others if thing.newest.resource is resource else ():
+            other = entry.resource
+            if entry.is_owed and other.period == village_data.items[other.item.name][-1].period:
+                note = _("{record}：{title}").format(record=other.title, title=amounts_text(entry))
+                yield ListLink(entry.text("lead"), note, None, village_data.resource_url(other))
+
+
+def amounts_text(entry: Entry) -> str:
+    """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
+    schema = entry.table.schema
+    amounts = []
+    for role in ("balance",) if entry.is_owed else _AMOUNT_ROLES:
+        name = schema.name_of(role)
+        value = entry.cell(name)
+        if name is not None and value:
+            amounts.append(
+                (translate_term(name), in_unit(plain_amount(value), schema.field_named(name).unit))
+            )
+    if len(amounts) == 1 and schema.name_of("date"):
+        return amounts[0][1]
+    return _("，").join(f"{name} {figure}" for name, figure in amounts)
 
 
 def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:

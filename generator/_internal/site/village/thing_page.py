@@ -25,21 +25,20 @@ from generator._internal.site.answers.village_answers import thing_answer
 from generator._internal.site.parts.charts import BarChart, bar_chart
 from generator._internal.site.parts.html_tables import format_cell, heading
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import day, day_beside, in_unit, plain_amount
+from generator._internal.site.parts.number_text import day, day_beside, in_unit
 from generator._internal.site.renderer import Renderer, relative_link_function
 from generator._internal.site.village.home_page import resource_title
 from generator._internal.site.village.period.question_panel import AskingView, row_asking
 from generator._internal.site.village.period.question_replies import row_anchor
 from generator._internal.site.village.period.receipt_list import receipts_html
 from generator._internal.site.village.thing_finder import Entry, Thing, ThingId
-from generator._internal.site.village.thing_links import states_of
+from generator._internal.site.village.thing_links import amounts_text, states_of
 from generator._internal.site.village.thing_states import untaken_steps
 from generator._internal.site.village_data import VillageData
 
 # Events beyond this number are folded away.
 _MAX_UNFOLDED = 20
 # The roles of the columns that hold a row's amounts.
-_AMOUNT_ROLES = ("income", "expense", "amount", "closing")
 
 
 @frozen
@@ -134,7 +133,7 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         corrections=tuple(_corrections(village_data, thing)),
         facts=tuple(_field_values(newest)),
         listed=tuple(
-            ListLink(resource_title(entry.resource), _amounts_text(entry), None, _url(village_data, entry))
+            ListLink(resource_title(entry.resource), amounts_text(entry), None, _url(village_data, entry))
             for entry in reversed(thing.own)
         ),
         asking=row_asking(
@@ -213,7 +212,7 @@ def _events(village_data: VillageData, thing: Thing) -> tuple[ThingEvent, ...]:
             )
     for entry in (*documents, *(entry for entry in thing.others if not _is_document(entry))):
         if (when := _day_of(entry)) is not None:
-            note = _document_note(village_data, entry) if _is_document(entry) else _amounts_text(entry)
+            note = _document_note(village_data, entry) if _is_document(entry) else amounts_text(entry)
             dated.append((when, len(dated), _title(thing, entry), note, _url(village_data, entry), False))
     dated.sort(key=lambda event: event[:2])
     events = []
@@ -232,7 +231,7 @@ def _document_note(village_data: VillageData, entry: Entry, stated: str = "") ->
         until = entry.cell(entry.table.schema.name_of("until"))
         terms = (
             translate_term(result),
-            _amounts_text(entry),
+            amounts_text(entry),
             until and _("截至{day}").format(day=day(until)),
         )
         note = _("：").join((entry.text("lead"), _("，").join(filter(None, terms))))
@@ -290,7 +289,7 @@ def _undated_links(village_data: VillageData, thing: Thing) -> Iterator[ListLink
             title = _("{record}：{title}").format(
                 record=resource_title(entry.resource), title=_title(thing, entry)
             )
-            yield ListLink(title, _amounts_text(entry), None, _url(village_data, entry))
+            yield ListLink(title, amounts_text(entry), None, _url(village_data, entry))
 
 
 def _title(thing: Thing, entry: Entry) -> str:
@@ -305,22 +304,6 @@ def _title(thing: Thing, entry: Entry) -> str:
             .strip()
         )
     return text.removeprefix(thing.title).strip() or text
-
-
-def _amounts_text(entry: Entry) -> str:
-    """Return a row's non-zero amounts with their column names; a dated row's only amount without name."""
-    schema = entry.table.schema
-    amounts = []
-    for role in _AMOUNT_ROLES:
-        name = schema.name_of(role)
-        value = entry.cell(name)
-        if name is not None and value:
-            amounts.append(
-                (translate_term(name), in_unit(plain_amount(value), schema.field_named(name).unit))
-            )
-    if len(amounts) == 1 and schema.name_of("date"):
-        return amounts[0][1]
-    return _("，").join(f"{name} {figure}" for name, figure in amounts)
 
 
 def _corrections(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:

@@ -336,7 +336,7 @@ def against_last_year(village_data: VillageData, year: LedgerYear, years: Sequen
         wording = _("{side}一样多。") if now == then else wording
         findings.append(wording.format(side=side, amount=rounded_amount(abs(now - then))))
         for number, value, own_tone in ((year.year - 1, then, "nil"), (year.year, now, tone)):
-            label = _("{year}年{side}").format(year=number, side=side)
+            label = _("{year}年{months}{side}").format(year=number, months=months, side=side)
             rows.append(BillRow(label, in_unit(amount(value), YUAN), share_of(value, longest), own_tone))
     return LastYear(tuple(findings), tuple(rows))
 

@@ -97,7 +97,7 @@ class FundNotBooked(SumFlag):
         yield from passed_on_beyond_receipts(self, books, self.least)
 
     def lacking(self, books: Books, one: BookedSum, missing: Decimal) -> Flag | NotCompared:
-        """Return a gap for relief: its giver commonly pays it out, and its table has no cell to say so."""
+        """Return a gap for relief: its giver commonly pays it out, and its table need not say so."""
         if one.stated.row.resource.item.name != "relief_funds":
             return super().lacking(books, one, missing)
         missing += total(one.pooled)

@@ -103,7 +103,7 @@ class RuleSentences:
         # The day of a record need not be that of its events, or the last that its figures cover.
         is_dated = period.kind == "day" or span != period.title
         is_record = self._rule.time == "to_date" or (self._rule.time == "record" and is_dated)
-        if period.kind == "day" and span in text:
+        if span in text and (period.kind == "day" or choice.top):
             return text
         return dated(text, span, is_recorded=is_record and not choice.is_over_year)
 

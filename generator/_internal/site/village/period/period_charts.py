@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 
+from generator._internal.checks.arithmetic.balances import RunningBalance, known_flows
 from generator._internal.checks.arithmetic.number_rules import Budget
 from generator._internal.checks.arithmetic.totals import Total
 from generator._internal.messages import _, translate_term
@@ -30,6 +31,7 @@ def period_charts(
         return
     yield from _plan_charts(resource, table)
     if summary is not None:
+        yield from _own_balances(resource, translate_term(summary.unit))
         for entity_totals in summary.accounts:
             yield from _entity_charts(summary, entity_totals)
         return
@@ -39,6 +41,16 @@ def period_charts(
         for name, value in zip(table.column(group), table.amounts(money), strict=True):
             sums[name] = sums.get(name, ZERO) + value
         yield from _group_charts(sums)
+
+
+def _own_balances(resource: Resource, unit: str) -> Iterator[BarChart]:
+    """Yield what each holder has left, where a ledger knows its holders only by their numbers."""
+    by = (resource.item.check(RunningBalance) or RunningBalance()).by
+    if len(by) == 1 and resource.item.schema.field_named(by[0]).privacy == "alias":
+        left = sorted((str(flow.series[0]), flow.closing) for flow in known_flows(resource))
+        title = _("按{column}看结余（{unit}）").format(column=translate_term(by[0]), unit=unit)
+        if chart := bar_chart(title, left, decimals=2 if any(value % 1 for _holder, value in left) else 0):
+            yield chart
 
 
 def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
