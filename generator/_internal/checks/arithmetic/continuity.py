@@ -9,7 +9,7 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import groupby
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from generator._internal.checks.arithmetic.balances import (
     Flow,
@@ -19,10 +19,11 @@ from generator._internal.checks.arithmetic.balances import (
     known_flows,
     unknown_series,
 )
+from generator._internal.checks.arithmetic.continued_books import Account, continued_books
 from generator._internal.checks.arithmetic.sides import carried_lines
 from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
-from generator._internal.checks.figures import Series, money, series_prefix
+from generator._internal.checks.figures import money, series_prefix
 from generator._internal.checks.options import Columns, NumberColumn, OptionError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
@@ -32,8 +33,6 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import ZERO
 
-# A ledger's slug and one of its accounts: two ledgers of one month may have accounts of the same name.
-Account = tuple[str, Series]
 # The periods declared 本期无, each with the slug that it applies to; "" means all.
 Nil = Container[tuple[Period, str]]
 
@@ -119,6 +118,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     is_period_valid = True
     stopped: set[str] = set()
     unknown: set[Account] = set()
+    unsettled: dict[Account, dict[str, Any]] = {}
     for period, group in groupby(resources, key=lambda resource: resource.period):
         tables = list(group)
         balances_known = is_period_valid and (before is None or reaches(before, period, nil))
@@ -147,7 +147,10 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         unknown |= {(table.slug, series) for table in readable for series in unknown_series(table)}
         closings = {account: closing for account, closing in closings.items() if account not in unknown}
         balances_known = balances_known and not unknown
-        yield from _new_accounts(valid_tables, closings, balances_known=balances_known, before=before)
+        unsettled = unsettled if balances_known else {}
+        yield from _new_accounts(
+            valid_tables, closings, unsettled, balances_known=balances_known, before=before
+        )
         _record_closings(readable, closings, behind, nil)
         if is_period_valid:
             yield from _missing_accounts(tables, closings, nil)
@@ -156,7 +159,9 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
 
 def left_behind(resource: Resource) -> list[Finding]:
     """Return the findings on the accounts of a checked table that do not continue the earlier periods."""
-    return [finding for finding in resource.findings if finding.code in ("continuity", "opening-behind")]
+    return [
+        one for one in resource.findings if one.code in ("continuity", "opening-behind", "balance-regrouped")
+    ]
 
 
 def _wrong_openings(
@@ -173,51 +178,43 @@ def _wrong_openings(
 
 
 def _new_accounts(
-    valid_tables: Sequence[Resource], closings: _Closings, *, balances_known: bool, before: Period | None
+    valid_tables: Sequence[Resource],
+    closings: _Closings,
+    unsettled: dict[Account, dict[str, Any]],
+    *,
+    balances_known: bool,
+    before: Period | None,
 ) -> Iterator[Finding]:
     """Yield a warning for each new account that opens with money.
 
-    An account that was renamed or moved to another file replaces its old entry in ``closings``.
+    Accounts that are continued by others leave ``closings``. If the sums differ, nobody knows in which
+    account: the facts stay in ``unsettled``, and are told wherever the first of them goes on.
     """
-    present = {(table.slug, flow.series) for table in valid_tables for flow in carried_flows(table)}
-    absent = {account: closing for account, closing in closings.items() if account not in present}
-    for table in valid_tables:
-        new = [
-            flow
-            for flow in carried_flows(table)
-            if flow.opening and (table.slug, flow.series) not in closings
-        ]
-        if new and (whole := _unnamed_book_split_into(new, absent)):
-            del closings[whole], absent[whole]
-            continue
-        carried = carried_lines(table) if new else ()
-        for flow in new:
-            old = _account_with_same_balance(flow, absent)
-            if old is not None:
-                last_closing = closings.pop(old)
-                del absent[old]
-                if old[1] != flow.series:
-                    yield _opening_finding("balance-renamed", table, flow, last_closing)
-            elif balances_known and not (flow.is_declared or table.table.states_opening):
+    present = {(one.slug, flow.series): (one, flow) for one in valid_tables for flow in carried_flows(one)}
+    closed = {account: one.flow.closing for account, one in closings.items() if account not in present}
+    opened = {account: flow.opening for account, (_table, flow) in present.items() if account not in closings}
+    unnamed = valid_tables[0].table.schema.unnamed_book if valid_tables else ()
+    renamed = {}
+    for old, new in list(continued_books(closed, opened, unnamed)):
+        lasts, opening = [closings.pop(one) for one in old], sum(map(opened.pop, new), ZERO)
+        lack = sum(one.flow.closing + one.behind for one in lasts) - opening
+        if old[0][1] != new[0][1] and set(unnamed).isdisjoint(old[0][1] + new[0][1]):
+            renamed[new[0]] = lasts[0]
+        elif old[0][1] != new[0][1] and lack and balances_known and lasts[0].until == before:
+            facts = {"total": money(opening), "carried": money(opening + lack), "is_short": lack > 0}
+            period = valid_tables[0].period.title
+            unsettled[new[0]] = {**facts, "difference": money(abs(lack)), "period": period, "series": ""}
+    carried = {table.path: carried_lines(table) for table in valid_tables if opened}
+    for account, (table, flow) in present.items():
+        if account in unsettled:
+            yield _opening_finding("balance-regrouped", table, flow, **unsettled[account])
+        elif account in renamed:
+            yield _opening_finding("balance-renamed", table, flow, renamed[account])
+        elif balances_known and opened.get(account):
+            if not (flow.is_declared or table.table.states_opening):
                 yield _opening_finding("opening-undeclared", table, flow)
-            elif balances_known and before is not None and flow.opening_line in carried:
+            elif before is not None and flow.opening_line in carried[table.path]:
                 yield _opening_finding("balance-unknown", table, flow, period=before.title)
-
-
-def _unnamed_book_split_into(flows: Sequence[Flow], absent: Mapping[Account, _Closing]) -> Account | None:
-    """Return the book in ``absent`` that named no account, and closed with what ``flows`` open with."""
-    opened = sum(flow.opening for flow in flows)
-    for account, closing in absent.items():
-        is_unnamed = any(map(closing.table.table.has_default, _check_of(closing.table).by))
-        if is_unnamed and closing.flow.closing == opened:
-            return account
-    return None
-
-
-def _account_with_same_balance(flow: Flow, absent: Mapping[Account, _Closing]) -> Account | None:
-    """Return the account in ``absent`` that closed with the opening of ``flow``, preferring the same name."""
-    found = [account for account, closing in absent.items() if closing.flow.closing == flow.opening]
-    return min(found, key=lambda account: account[1] != flow.series, default=None)
 
 
 def _record_closings(
@@ -268,9 +265,8 @@ def _opening_finding(
         message_args |= {"period": last_closing.table.period.title, "line": last_closing.flow.line}
         message_args |= {"closing": money(last_closing.flow.closing)}
     place = Place(table.path, flow.opening_line, column)
-    return Finding.of(
-        code, place, series=account_prefix(table, flow), opening=money(flow.opening), **message_args
-    )
+    message_args.setdefault("series", account_prefix(table, flow))
+    return Finding.of(code, place, opening=money(flow.opening), **message_args)
 
 
 def account_prefix(table: Resource, flow: Flow) -> str:

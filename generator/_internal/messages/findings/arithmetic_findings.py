@@ -34,6 +34,12 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         at_desk=N_("请先改好前面接不上的那一期"),
         example="finance/2026-03.csv 第 2 行「结余」 | carried=11,479.50 | difference=10.00 | opening=11,489.50 | series=村集体 银行：",
     ),
+    "balance-regrouped": Wording(
+        N_("{period}起账户的分法变了，期初结余合计 {total}，照前面的账算应是 {carried}，相差 {difference}"),
+        N_("请核对差在哪个账户，改好那一期的结转和余额，以后各期随着改"),
+        "warning",
+        example="finance/2026-02.csv 第 2 行「结余」 | carried=6,700.00 | difference=900.00 | period=2026年2月 | total=5,800.00",
+    ),
     "balance-missing": Wording(
         N_("{series}{period}期末（第 {line} 行）有 {closing}，本表没有接着写"),
         N_("请补上结转的一行；记在另一份表里的，把那一份也交来；已经销户的，记上钱转到了哪里"),

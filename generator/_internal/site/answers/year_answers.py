@@ -148,7 +148,7 @@ def _against_last_year(books: Ledgers, item: str, *, is_whole: bool) -> tuple[st
 
 def no_year_before(village_data: VillageData, first: Period) -> str:
     """Return why the year that begins with the period ``first`` has nothing to be compared with."""
-    if date(first.start.year - 1, first.start.month, 1) < village_data.first_day:
+    if date(first.start.year - 1, first.start.month, 1) < village_data.first_day <= first.end:
         return _("从{day}起公开，还没有上一年同期的账可比。").format(day=day(village_data.first_day))
     return _("{year}年同期没有完整的账，不能比。").format(year=first.start.year - 1)
 

@@ -92,6 +92,10 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
         else replace(summary, accounts=tuple(in_yuan(summary, [account]) for account in summary.accounts))
         for summary in summaries
     )
+    # The money of a book that named no entity is in those that continue it.
+    ended = set(summaries[0].resource.item.schema.unnamed_book)
+    ended -= {one.entity for one in by_period(summaries)[-1].accounts}
+    accounts = tuple(replace(one, closing=None) if one.entity in ended else one for one in accounts)
     return tuple(
         EntityPart(
             translate_term(own.entity),

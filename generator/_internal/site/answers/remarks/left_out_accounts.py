@@ -8,6 +8,7 @@ from itertools import groupby
 from operator import attrgetter
 
 from generator._internal.checks.arithmetic.balances import RunningBalance, balance_check, flows_of
+from generator._internal.checks.arithmetic.continued_books import continued_books
 from generator._internal.checks.arithmetic.continuity import Continuity, carried_flows
 from generator._internal.checks.figures import Series
 from generator._internal.formats.cells.units import money_factor
@@ -68,10 +69,9 @@ def _dropped(village_data: VillageData, item_name: str) -> dict[Period, list[_En
         # What was open before a period without figures may have been settled in it.
         unknown = before if before is not None and not before.leads_to(period) else None
         gone = {key: one for key, one in entries.items() if key not in now and one[0].period != unknown}
-        for key, (_file, _index, flow) in now.items():
-            same = [old for old, one in gone.items() if one[2] == flow.opening and key not in entries]
-            if same:  # renumbered, or moved to another file
-                del gone[next((old for old in same if old[1] == flow.series), same[0])]
+        opened = {key: flow.opening for key, (_file, _index, flow) in now.items() if key not in entries}
+        for (old,), _new in continued_books({key: one[2] for key, one in gone.items()}, opened):
+            del gone[old]
         by_period[period], before = list(gone.values()), period
         entries = gone | {
             key: (one, row, flow.closing) for key, (one, row, flow) in now.items() if flow.closing
@@ -140,33 +140,25 @@ def _named(series: Series) -> str:
 
 
 def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastSeen]:
-    """Return every account as of each period; none for a period of which a table is held back.
-
-    A new account that opens with the money of one that is gone is that one, renamed.
-    """
+    """Return every account as of each period; none for a period of which a table is held back."""
     seen: _LastSeen = {}
+    slugs: dict[Series, str] = {}
     by_period = {}
     for period, group in groupby(sorted(village_data.items[item_name], key=_PERIOD), key=_PERIOD):
         tables = list(group)
         published = [table for table in tables if table.path in village_data.summaries]
-        flows = [
-            (flow, money_factor(village_data.summaries[table.path].unit) or 1)
-            for table in published
-            for flow in flows_of(table)
-        ]
         closings: dict[Series, Decimal | None] = {}
-        for flow, factor in flows:
-            closings[flow.series] = known_sum(
-                (closings.get(flow.series, ZERO), known_sum([flow.closing], factor))
-            )
-        for opening in [
-            factor * flow.opening
-            for flow, factor in flows
-            if flow.series not in seen and flow.opening is not None
-        ]:
-            former = (name for name, last in seen.items() if name not in closings and last[1] == opening)
-            if (name := next(former, None)) is not None:
-                del seen[name]
+        opened = {}
+        for table in published:
+            factor = money_factor(village_data.summaries[table.path].unit) or 1
+            for flow in flows_of(table):
+                slugs[flow.series], closing = table.slug, known_sum([flow.closing], factor)
+                closings[flow.series] = known_sum((closings.get(flow.series, ZERO), closing))
+                if flow.series not in seen:
+                    opened[table.slug, flow.series] = known_sum([flow.opening], factor)
+        closed = {(slugs[name], name): left for name, (_at, left) in seen.items() if name not in closings}
+        for old, _new in continued_books(closed, opened, tables[0].item.schema.unnamed_book):
+            seen = {name: last for name, last in seen.items() if (slugs[name], name) not in old}
         seen |= {series: (period, closing) for series, closing in closings.items()}
         if len(published) == len(tables):
             by_period[period] = dict(seen)

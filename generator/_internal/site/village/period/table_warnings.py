@@ -24,7 +24,7 @@ def public_warnings(resource: Resource) -> list[Finding]:
         if not finding.is_error
         and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
         # The page's answer says that, beside the balance.
-        and finding.code != "opening-behind"
+        and finding.code not in ("opening-behind", "balance-regrouped")
     ]
     stages = resource.item.check(Stages)
     if stages and not resource.is_held_back and resource.parts[stages.part].is_left_out:

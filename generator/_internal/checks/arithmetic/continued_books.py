@@ -1,0 +1,46 @@
+"""Decides which new accounts continue those that are gone, for the check and the pages alike."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
+
+from generator._internal.checks.figures import Series
+from generator._internal.model.table import known_sum
+
+# A ledger's slug and one of its accounts: two ledgers of one month may have accounts of the same name.
+Account = tuple[str, Series]
+_Balances = Mapping[Account, Decimal | None]
+_Match = tuple[list[Account], list[Account]]
+
+
+def continued_books(closed: _Balances, opened: _Balances, unnamed: Sequence[str] = ()) -> Iterator[_Match]:
+    """Yield accounts that are gone, each once, with the new ones that go on with their money.
+
+    The amounts must agree, unless one ledger names what it left ``unnamed`` before, or the reverse.
+    """
+    wholes = [one for one in (*closed, *opened) if set(one[1]).intersection(unnamed)]
+    fitting = [(_parts(one, closed, unnamed), _parts(one, opened, unnamed)) for one in wholes]
+    # All new accounts, or those of one entity: a second book may begin in the same period.
+    groups = [[*opened], *([one for one in opened if one[1][:1] == own[1][:1]] for own in opened if wholes)]
+    matches = fitting + [([one], group) for one in wholes if one in closed for group in groups]
+    for account, opening in opened.items():
+        same = [one for one in closed if opening and closed[one] == opening]
+        matches += [([one], [account]) for one in sorted(same, key=lambda one: one[1] != account[1])]
+    matches = [
+        (old, new)
+        for old, new in matches
+        if (total := known_sum(map(closed.get, old))) and total == known_sum(map(opened.get, new))
+    ]
+    matches += [(old, new) for old, new in fitting if {one[0] for one in old} & {one[0] for one in new}]
+    taken: set[Account] = set()
+    for old, new in matches:
+        if taken.isdisjoint(old + new):
+            taken.update(old + new)
+            yield old, new
+
+
+def _parts(whole: Account, accounts: _Balances, unnamed: Sequence[str]) -> list[Account]:
+    """Return ``whole`` if it is among ``accounts``, else those that agree with all that it names."""
+    named = set(whole[1]).difference(unnamed)
+    return [whole] if whole in accounts else [one for one in accounts if named.issubset(one[1])]
