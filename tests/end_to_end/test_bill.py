@@ -28,6 +28,11 @@ BY_ACCOUNT = """\
 2026-08-03,买纸,现金,办公费,,30
 2026-08-05,退回买纸款,现金,办公费,,-30
 """
+POINTS = """\
+编号,日期,户号,项目,事由,得分,扣兑,结余,审定
+J-0001,2026-01-01,QS-1-003,期初,原有,,,135,
+J-0002,2026-03-01,QS-1-003,义务劳动,清沟,10,,145,小组
+"""
 SEEN = "rows => rows.filter(row => row.offsetHeight > 9).map(row => row.id)"
 
 
@@ -41,6 +46,7 @@ def bill_county(root: Path) -> Path:
     records.write("content/yunxi/township.yaml", TOWNSHIP)
     records.write("content/yunxi/liuhe/village.yaml", VILLAGE)
     records.write("content/yunxi/liuhe/finance/2026-08.csv", HEAD + BY_ACCOUNT)
+    records.write("content/yunxi/liuhe/points/2026.csv", POINTS)
     kinds = (["办公费,,2"] * 9 + ["租赁收入,7,"]) * 300
     rows = (f"2026-09-{n // 100 + 1:02},第 {n} 笔,银行,{kind}\n" for n, kind in enumerate(kinds))
     records.write("content/yunxi/liuhe/finance/2026-09.csv", HEAD + "".join(rows))
@@ -140,6 +146,31 @@ def test_the_table_is_whole_for_a_screen_reader_on_paper_and_without_script(page
         plain = context.new_page()
         plain.goto(page.url)
         assert seen(plain) == filed
+
+
+def test_a_ledger_of_one_entity_is_filtered_by_account(page: Page):
+    visit(page, MIXED)
+    press(page, "筛选")
+    page.locator("[data-group='现金']").click()
+    assert seen(page) == ["n004", "n005", "n006"]
+
+
+def test_a_narrow_bill_is_printed_large_and_its_marks_smaller(page: Page):
+    visit(page, MIXED)
+    page.emulate_media(media="print")
+    row, mark = page.locator("#n003 .lead, #n003 .chip").evaluate_all(
+        "parts => parts.map(part => parseFloat(getComputedStyle(part).fontSize))"
+    )
+    assert row >= 12 > mark
+
+
+def test_moved_rows_are_printed_in_the_order_of_their_file(page: Page):
+    page.goto("liuhe/points/2026/")
+    rows = f"({SEEN})([...document.querySelectorAll('tr[id]')])"
+    page.evaluate(f"addEventListener('beforeprint', () => window.printed = {rows})")
+    page.pdf()
+    assert page.evaluate("printed") == ["nJ-0001", "nJ-0002"]
+    assert page.evaluate(rows) == ["nJ-0002", "nJ-0001"]
 
 
 def test_a_file_in_order_of_accounts_is_read_by_day_by_size_or_as_it_is(page: Page):

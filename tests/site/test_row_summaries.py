@@ -52,6 +52,31 @@ def test_unfinished_rows_come_first_and_keep_their_anchors(tmp_path):
     assert Parsed(html).values("data-mark") == ["欠付 1,200.50元"]
 
 
+def test_a_key_that_runs_from_one_is_still_a_key(tmp_path):
+    html = repairs(tmp_path, STATES, REPAIRS.replace("A", ""))
+
+    assert re.findall(r'<tr id="n(\d)"', html) == ["2", "4", "1", "3"]
+    assert lines(html)[0] == ["水管", "在修"] and "从上往下数" not in html
+
+
+def test_a_guessed_figure_carries_its_heading(county: SmallCounty):
+    county.write("schemas/repairs.yaml", SCHEMA.replace("row: %s\n", ""))
+    county.put("repairs/2026.csv", REPAIRS)
+
+    assert 'line left" data-label="欠付（元）">1,200.50' in page_at(county.site(), "repairs/2026/").content
+
+
+def test_a_blank_remainder_is_computed_for_the_row_as_for_the_answer(county: SmallCounty):
+    county.put(
+        "contracts/2026.csv",
+        "合同号,主体,标的,承包方,本年应收,已收,欠收\nA1,村集体,鱼塘,养殖户,500,,\nA2,村集体,茶园,合作社,6000,0,\n",
+    )
+    html = page_at(county.site(), "contracts/2026/").content
+
+    assert [line[0] for line in lines(html)] == ["茶园", "鱼塘"]
+    assert Parsed(html).values("data-mark") == ["欠收 6,000元"]
+
+
 def test_rows_that_readers_count_from_the_top_keep_their_order(tmp_path):
     assert lines(repairs(tmp_path, STATES, REPAIRS.replace("A", "第")))[0] == ["路灯", "修好"]
 
@@ -113,7 +138,7 @@ def test_points_have_a_sign_and_are_no_money(county: SmallCounty):
     county.put(
         "points/2026.csv",
         "编号,日期,户号,项目,事由,得分,扣兑,结余,审定\nJ-0001,2026-01-01,QS-1-003,期初,原有,,,135,\n"
-        "J-0002,2026-03-01,QS-1-003,义务劳动,清沟,10,,145,小组\nJ-0003,2026-03-02,QS-1-003,兑换,肥皂,,20,125,小组\n"
+        "J-0002,2026-03-01,QS-1-003,义务劳动,清沟,10,,145,小组\nJ-0003,2026-03-02,QS-1-003,兑换,肥皂,0,20,125,小组\n"
         "J-0004,2026-03-03,QS-1-003,兑换,多记冲回,,-5,130,小组\n",
     )
     html = page_at(county.site(), "points/2026/").content

@@ -26,22 +26,21 @@ def reference_in(village: str, item: str, file_stem: str = "") -> str:
     return "-".join(words).replace("_", "-").replace("--", "-")
 
 
+def key_column(table: Table, schema: TableSchema) -> str:
+    """Return the table's key if that is one short column and not about persons, else ""."""
+    if len(schema.primary_key) != 1:
+        return ""
+    field = schema.field_named(schema.primary_key[0])
+    keys = table.texts[field.name]
+    is_sayable = not field.privacy and field.role != "person" and _are_sayable(keys)
+    return field.name if is_sayable and len(set(keys)) == len(keys) else ""
+
+
 def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
-    """Return each row's reference: its key if that is one short column, else its number from 1.
-
-    A column about persons is never used.
-    """
-    if len(schema.primary_key) == 1:
-        field = schema.field_named(schema.primary_key[0])
-        keys = table.texts[field.name]
-        is_sayable = not field.privacy and field.role != "person" and _are_sayable(keys)
-        if is_sayable and len(set(keys)) == len(keys):
-            return keys
-    return counted_keys(len(table))
-
-
-def counted_keys(count: int) -> list[str]:
-    """Return the references of so many rows that are counted from the top."""
+    """Return each row's reference: its cell in the key column, else its number from 1."""
+    if column := key_column(table, schema):
+        return table.texts[column]
+    count = len(table)
     if count <= len(_NUMBERS):
         return _NUMBERS[:count]
     return list(map(str, range(1, count + 1)))

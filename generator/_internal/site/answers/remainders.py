@@ -66,8 +66,11 @@ def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
 def with_remainders(village_data: VillageData, resource: Resource) -> Table:
     """Return a record's public table with those cells computed; a blank term is never taken for zero."""
     table = village_data.tables[resource.path]
+    schema = table.schema
+    remainders = (schema.name_of("balance"), *(schema.row.named("remaining") if schema.row else ()))
+    public = {field.name for field in schema.fields if not field.privacy}
     for rule in resource.item.rules(Sums):
-        if rule.part or rule.where or rule.is_ != table.schema.name_of("balance"):
+        if rule.part or rule.where or rule.is_ not in remainders or {rule.is_, *rule.of, *rule.less} - public:
             continue
         cells = list(table.column(rule.is_))
         for row in (row for row, cell in enumerate(cells) if cell is None):

@@ -72,7 +72,7 @@ class TableLayout:
             summary = _named_columns(fields[1:], parts)
             folds = len(fields) > 1 + len(summary)
         else:
-            summary = _summary_columns(fields[1:]) if folded else {}
+            summary = _summary_columns(name_field, fields[1:]) if folded else {}
             # A short ledger reads like a full one.
             is_short = any(field.default and field.name in hidden for field in schema.fields)
             is_ledger = all(map(schema.name_of, ("income", "expense", "balance")))
@@ -132,7 +132,7 @@ def _named_columns(fields: Sequence[Field], parts: Mapping[str, str]) -> dict[st
     return {name: f"line {classes[part]}" for name, part in shown.items()}
 
 
-def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
+def _summary_columns(lead: Field, fields: Sequence[Field]) -> dict[str, str]:
     """Return the columns that appear in the line of a folded row, each with its further classes."""
     by_role = {field.role: field.name for field in reversed(fields) if field.role}
     if "closing" in by_role:
@@ -146,9 +146,10 @@ def _summary_columns(fields: Sequence[Field]) -> dict[str, str]:
     # Without an amount or a status, the last money column shows the progress: 已完成.
     main_column = next(named, money_columns[-1] if money_columns else None)
     if main_column is not None:
-        summary[main_column] = (
-            _SUMMARY_CLASSES["balance"] if main_column == by_role.get("closing") else "line"
-        )
+        # A figure carries its heading, as a balance does; a list of names says above it what they got.
+        is_figure = any(field.is_numeric for field in fields if field.name == main_column)
+        is_plain = lead.role in ("person", "candidate") and main_column != by_role.get("closing")
+        summary[main_column] = _SUMMARY_CLASSES["balance"] if is_figure and not is_plain else "line"
     if "date" not in by_role:
         kinds = ("group",) if "balance" in by_role else ("group", "category", "entity")
         kind = next((by_role[role] for role in kinds if by_role.get(role, main_column) != main_column), None)

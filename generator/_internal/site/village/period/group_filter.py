@@ -1,4 +1,4 @@
-"""Links that filter a table's rows by villagers' group or by accounting entity."""
+"""Links that filter a table's rows by villagers' group or by book."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class GroupsView:
 
 
 def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
-    """Return the groups of a list of persons, or the entities of a ledger; None where there is one only.
+    """Return the groups of a list of persons, or a ledger's entities or else accounts; None for one only.
 
     Readers filter by where they live only: a column that identifies persons is never a search key.
     """
@@ -31,12 +31,13 @@ def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
     if schema.name_of("person") is not None:
         column, title = schema.name_of("group"), _("找自己家的，按{column}看：")
     elif schema.name_of("account") is not None:
-        column, title = schema.name_of("entity"), _("只看一本账：")
+        entities = set(table.values.get(schema.name_of("entity") or "", ()))
+        column, title = schema.name_of("entity" if len(entities) > 1 else "account"), _("只看一本账：")
     else:
         return None
     if column is None or column not in table.values:
         return None
-    groups = [str(group or "") for group in table.column(column)]
+    groups = [str(group or "") for group in table.written_words(column)]
     counts = Counter(groups)
     if len(counts) < _MIN_GROUPS:
         return None

@@ -264,7 +264,7 @@ def period_view(
         rounds=rounds_of(resource, village_data.config.law) if has_public_table else (),
         election=election_view(village_data, resource),
         blocks=tuple(_blocks(village_data, resource)) if has_public_table else (),
-        table=table_html(village_data, resource, table, keys, bill.rows if bill else None)
+        table=table_html(village_data, resource, keys, bill.rows if bill else None)
         if table is not None and is_rows
         else None,
         statement=statement_html(resource, table) if table is not None and is_rows else None,

@@ -14,9 +14,10 @@ from generator._internal.messages.translate import current_language
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
-from generator._internal.model.spoken_references import counted_keys
+from generator._internal.model.spoken_references import key_column
 from generator._internal.model.table import Table
 from generator._internal.site.answers.documents import meeting_title, meetings_named
+from generator._internal.site.answers.remainders import with_remainders
 from generator._internal.site.parts.html_tables import (
     TableLayout,
     format_column,
@@ -56,12 +57,9 @@ def layout_of(schema: TableSchema, hidden: tuple[str, ...] = (), *, folded: bool
 
 
 def table_html(
-    village_data: VillageData,
-    resource: Resource,
-    table: Table,
-    keys: Sequence[str],
-    bill: BillRows | None = None,
+    village_data: VillageData, resource: Resource, keys: Sequence[str], bill: BillRows | None = None
 ) -> Markup:
+    table = village_data.once(with_remainders, resource)
     total = total_row(resource.item)
     hidden = (*hidden_columns(table), *table.silent_columns)
     if table.schema.row is not None:
@@ -94,7 +92,7 @@ def table_html(
         drawn[title.name] = _extended(table, title, drawn, marks)
     drawn = with_folds(row_folds(village_data, resource, table), table, layout, drawn)
     # Rows keep their order where readers count them from the top, or where some add up others.
-    first = unfinished if unfinished and not total[0] and list(keys) != counted_keys(len(keys)) else ()
+    first = unfinished if unfinished and not total[0] and key_column(table, table.schema) else ()
     attributes = list(bill.attributes()) if bill else ()
     return rows_html(table, layout, total=total, drawn=drawn, keys=keys, attributes=attributes, first=first)
 

@@ -9,7 +9,8 @@ from urllib.parse import quote
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import Resource
-from generator._internal.model.spoken_references import counted_keys, reference_in, reference_of
+from generator._internal.model.spoken_references import key_column, reference_in, reference_of
+from generator._internal.model.table import Table
 from generator._internal.model.village import Contact
 from generator._internal.site.guides.whom_to_ask import ReplyNote, reply_note
 from generator._internal.site.parts.number_text import dialled_digits
@@ -42,7 +43,7 @@ def period_asking(
     village_data: VillageData, resource: Resource, title: str, keys: Sequence[str]
 ) -> AskingView:
     """Return the question panel of one resource's page; ``keys`` identify its rows."""
-    reference, item = reference_of(resource), resource.item
+    reference = reference_of(resource)
     replies = tuple(
         (
             _("问第 {row} 号：{title}").format(row=reply.row, title=reply.title)
@@ -53,7 +54,14 @@ def period_asking(
         )
         for reply in village_data.replies.get(resource.path, ())
     )
-    return _panel(village_data, reference, title, _key_column(item, keys), keys, replies)
+    return _panel(
+        village_data,
+        reference,
+        title,
+        _key_column(village_data.tables[resource.path]) if keys else "",
+        keys,
+        replies,
+    )
 
 
 def row_asking(
@@ -77,16 +85,9 @@ def page_asking(village_data: VillageData, name: str, title: str) -> AskingView:
     return _panel(village_data, reference_in(village_data.village.slug, name), title, "", (), ())
 
 
-def _key_column(item: DisclosureItem, keys: Sequence[str]) -> str:
-    if not keys:
-        return ""
-    # Rows without a key of their own are counted from the top.
-    is_counted = keys[0] == "1" and list(keys) == counted_keys(len(keys))
-    return (
-        _("从上往下数")
-        if is_counted or not item.schema.primary_key
-        else translate_term(item.schema.primary_key[0])
-    )
+def _key_column(table: Table) -> str:
+    column = key_column(table, table.schema)
+    return translate_term(column) if column else _("从上往下数")
 
 
 def _panel(

@@ -34,7 +34,9 @@ def figure_cells(table: Table, field: Field) -> list[str]:
         decimals = decimals.rstrip("0")
         cell = f"{whole}.{decimals.ljust(2 if unit == YUAN else 1, '0')}" if decimals else whole
         sign = ""
-        if is_entry and cell.strip("-0."):
+        if is_entry:
+            if not cell.strip("-0."):
+                return ""
             sign, cell = "+" if (field.role == "income") != cell.startswith("-") else "−", cell.lstrip("-")
         per = f"/{translate_term(measure)}" if field.role == "standard" and field.unit and measure else ""
         return cell and escape_html(f"{sign}{close_to_unit(cell, unit)}{per}")
@@ -106,7 +108,7 @@ def repeats_rows(resource: Resource, answer: Answer) -> bool:
 def _outdated(village_data: VillageData, resource: Resource, table: Table) -> Iterator[tuple[int, str]]:
     """Yield the rows whose days say that they do not hold today, although their state does not."""
     rule = resource.item.in_force
-    if rule is None or table is not resource.parts.get(rule.part, resource.table):
+    if rule is None or table.texts is not resource.parts.get(rule.part, resource.table).texts:
         return
     for row in range(len(table)):
         standing = standing_of(village_data, rule, table, row)

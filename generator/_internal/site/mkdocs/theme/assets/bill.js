@@ -43,15 +43,11 @@
     }).sort(function (a, b) { return a[0] - b[0] || a[1] - b[1]; }).map(function (pair) { return filed[pair[1]]; });
   }
 
-  function arrange(rows) {
-    if (rows.some(function (row, place) { return body.rows[place] !== row; })) rows.forEach(function (row) { body.append(row); });
-  }
-
   function draw() {
     var rows = ordered(), book = finer.querySelector("[aria-current]"), names = book ? [book.dataset.group] : [], shown = 0, day;
     bill.id = isOn(asTable) ? "" : "bill";
     bill.parentNode.classList.toggle("tabled", isOn(asTable));
-    arrange(rows);
+    if (rows.some(function (row, place) { return body.rows[place] !== row; })) rows.forEach(function (row) { body.append(row); });
     rows.forEach(function (row) {
       row.classList.toggle("off", !row.matches(only));
       row.classList.toggle("away", only === ALL && !book && row.matches(".kept, .moved") && !row.matches(":target, .found"));
@@ -123,7 +119,7 @@
   each(".sift [aria-expanded]", function (button) {
     button.addEventListener("click", function () { button.setAttribute("aria-expanded", finer.classList.toggle("open")); });
   });
-  filed.forEach(function (row, place) { row.dataset.r = place + 1; }); // search finds a row by its place in the file
+  filed.forEach(function (row, place) { row.dataset.r = place + 1; }); // search and paper go by its place in the file
   each("[data-periods]", periods);
   finer.addEventListener("click", draw);
   count.setAttribute("role", "status");
@@ -132,7 +128,6 @@
   document.addEventListener("click", function (event) { // the same link again changes no address
     if ((event.target.closest("a") || {}).href === location.href && !event.defaultPrevented) arrive();
   });
-  window.addEventListener("beforeprint", function () { arrange(filed); });
   window.addEventListener("afterprint", draw);
   draw();
   arrive();

@@ -87,6 +87,16 @@
     place.scrollIntoView({ block: "center" });
   }
 
+  // Paper has the order of the file, in which balances run.
+  window.addEventListener("beforeprint", function () {
+    document.querySelectorAll(".rows > tbody").forEach(function (body) {
+      var rows = Array.from(body.rows), filed = [], put = function (row) { body.append(row); };
+      rows.forEach(function (row, place) { filed[row.dataset.r || place + 1] = row; });
+      filed.forEach(put);
+      window.addEventListener("afterprint", function () { rows.forEach(put); }, { once: true });
+    });
+  });
+
   function shortDay(day) {
     var name = day.toLocaleString(document.documentElement.lang, { month: "long" });
     return _("{month}月{day}日", { month: day.getMonth() + 1, day: day.getDate(), month_name: name });
