@@ -77,20 +77,20 @@ def build(county: Path, paths: BuildPaths) -> bool:
 
 
 def main() -> None:
-    """Replay, build and serve."""
+    """Replay, build and serve; a record with an error keeps no other from being served."""
     gc.set_threshold(50_000)  # as the command line does
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--port", type=int)
     port, checkout = parser.parse_args().port, Path.cwd()
     county, paths = checkout / "build/demo", BuildPaths.below(checkout)
     replay(checkout, county)
-    if not build(county, paths):
-        sys.exit(1)
-    if port is not None:
-        with serving_folder(port, paths.site) as address, serving_audit_site(paths.audit, click.echo):
-            click.echo(f"公开的网站在 {address} ，按 Ctrl+C 结束")
-            click.echo(f"Open {address} (in English: {address}en/). The first address is the audit site's.")
-            threading.Event().wait()
+    is_sound = build(county, paths)
+    if port is None:
+        sys.exit(0 if is_sound else 1)
+    with serving_folder(port, paths.site) as address, serving_audit_site(paths.audit, click.echo):
+        click.echo(f"公开的网站在 {address} ，按 Ctrl+C 结束")
+        click.echo(f"Open {address} (in English: {address}en/). The first address is the audit site's.")
+        threading.Event().wait()
 
 
 if __name__ == "__main__":

@@ -77,8 +77,9 @@ def test_the_user_s_git_settings_change_no_commit(
     assert replay_sample(tmp_path, FILES) == git_text(replayed, "rev-parse", "main")
 
 
-def test_an_archive_is_served_with_its_correction_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
+def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
     said = tmp_path / "said"
+    written(checkout, f"{VILLAGE}/finance/2026-10.csv", "日期,摘要,收入,支出\n2026-10-08,修水渠,,不详\n")
     with running([*MAKE, "--port", "0"], said, cwd=checkout):
         wait_until(lambda: "Ctrl+C" in said.read_text("utf-8"), said)
         audit, site = map(Visitor, re.findall(r"在 (http://127\.0\.0\.1:\d+)/", said.read_text("utf-8")))
