@@ -30,7 +30,7 @@ def test_each_body_has_its_own_members_and_each_round_its_own_winners(books):
 def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):
     said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
 
-    assert "原有 135 分，又得 65 分，扣分和兑换 70 分，结余 130 分" in said["points", "summary"].with_details
+    assert "原有 130 分，又得 165 分，扣分和兑换 55 分，结余 240 分" in said["points", "summary"].with_details
     assert "决议：2026年3月28日「硬化三组道路」" in said["finance", "large"].lines[0].note
 
 

@@ -234,7 +234,7 @@ def _item(file_name: str, text: str, file_stem: str, categories: tuple[str, ...]
     if item.valid_from and item.valid_to and item.valid_from > item.valid_to:
         disclosure.fail(_("早于 valid_from"), "valid_to")
     is_money = any(field.role == "income" and field.unit.endswith("元") for field in schema.fields)
-    if schema.row and is_money and "running_balance" in item.written_checks:
+    if schema.row and is_money and "running_balance" in item.check_names:
         # The rows of a ledger of money are drawn as a bill.
         item = replace(item, schema=replace(schema, row=None))
     refuse_personal_columns(item)

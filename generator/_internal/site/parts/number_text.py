@@ -15,7 +15,6 @@ _WAN = Decimal(10_000)
 _YI = Decimal(100_000_000)
 _KILO, _MEGA = 1000, 1_000_000
 YUAN = "元"
-_MONTH = "月"
 _WEEKDAYS = (N_("周一"), N_("周二"), N_("周三"), N_("周四"), N_("周五"), N_("周六"), N_("周日"))
 
 
@@ -41,7 +40,7 @@ def close_to_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit as a cell has it, in Chinese without a space: 3个月."""
     if unit == YUAN:
         return _("{figure}元").format(figure=figure)
-    word = _("个月") if unit == _MONTH else translate_term(unit, figure)
+    word = _("个月") if unit == "月" else translate_term(unit, figure)
     return _("{figure}{unit}").format(figure=figure, unit=word).strip()
 
 

@@ -89,7 +89,7 @@ def _answer_words() -> dict[str, str]:
         "unanswered": _("没找到答案。"),
         "inexact": _("没有正好对上的答案。"),
         "near": _("这只是最接近的一条。"),
-        "noList": _("这里没找到这项补贴的名单，发没发请打电话或当面问。"),
+        "noList": _("这里没找到这项补贴的名单，发没发请问村里。"),
         "whom": _("可以问问他们"),
         "elsewhere": _("这里是{own}的记录，不是{other}的。"),
         "askThere": _("到{other}去问这一句"),
