@@ -55,3 +55,7 @@ def test_a_text_is_escaped_though_html_that_reads_the_same_was_wrapped_before():
 def test_only_the_remark_at_the_end_is_set_aside():
     assert small_suffix("（甲）本期结余（9月30日）") == "（甲）本期结余<small>（9月30日）</small>"
     assert small_suffix("＋ 本期收入") == "＋ 本期收入"
+
+
+def test_figures_that_share_a_time_stay_in_one_sentence():
+    assert "<b>" not in figure_rows("2026年1至9月，到账 139,000 元，用了 130,055.91 元。")

@@ -50,10 +50,12 @@ def no_break(text: str) -> Markup:
 
 def figure_rows(text: str) -> Markup:
     """Return a sentence as HTML; if all its clauses end in a figure, each is a row of a small table."""
-    if _ROW.sub("", text):
+    rows = _ROW.findall(text)
+    # A time before a comma holds for the later clauses too, which as rows would lose it.
+    if _ROW.sub("", text) or any("，" in cells[0] for cells in rows[:-1]):
         return no_break(text)
     row = Markup('<span class="head">{}<b>{}</b><i hidden>{}</i></span>')
-    return Markup().join(row.format(*cells) for cells in _ROW.findall(text))
+    return Markup().join(row.format(*cells) for cells in rows)
 
 
 def small_suffix(text: str) -> Markup:
