@@ -22,6 +22,7 @@ def starting_points(village_data: VillageData) -> dict[str, str]:
         starts["rules"] = village_data.resource_url(edition.resource)
     if village_data.corrections.is_known and village_data.corrections.entries:
         starts["correction"] = corrections_url(village_data)
-    if (years := ledger_years(village_data)) and against_last_year(village_data, years[0], years).rows:
+    years = ledger_years(village_data)
+    if years and years[0].summaries and against_last_year(village_data, years[0], years).rows:
         starts["years"] = f"{years[0].url}#before"
     return starts
