@@ -78,8 +78,9 @@ def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp
     assert done.returncode == 0, done.stderr
     assert SUMMARY in (county / "build/mkdocs" / PAGE / "index.html").read_text("utf-8")
     pages = tree(county / "build/mkdocs")
-    assert [name for name in pages if name.startswith("zhuyuan/")] == ["zhuyuan/index.html"]
-    assert "这次只生成了青石村" in pages["zhuyuan/index.html"].decode()
+    assert {
+        "这次只生成了青石村" in pages[name].decode() for name in pages if name.startswith("zhuyuan/")
+    } == {True}
     links = {
         urljoin(f"/{name}", link)
         for name in pages

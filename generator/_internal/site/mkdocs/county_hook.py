@@ -94,7 +94,8 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         if self._village is None:
             return Files([])
         self._village.on_files(files, config)
-        self._village.add_placeholders(sorted(self._county.slugs - {self._slug}), files, config)
+        front = (self._county.site / "index.html").read_text("utf-8")
+        self._village.add_placeholders(sorted(self._county.slugs - {self._slug}), front, files, config)
         return files
 
     def on_page_content(self, html: str, page: Page, **_others: object) -> str:

@@ -68,15 +68,15 @@ class OneVillage:
         for site_file in (*self.site.files, *linked_files(config.theme, names)):
             files.append(MkDocsFile.generated(config, site_file.path, content=site_file.content))
 
-    def add_placeholders(self, slugs: Iterable[str], files: Files, config: MkDocsConfig) -> None:
-        """Give each of ``slugs``, and its pages that the village links to, a note that it is missing."""
+    def add_placeholders(self, slugs: Iterable[str], front: str, files: Files, config: MkDocsConfig) -> None:
+        """Put a note in place of ``slugs`` and of their pages that the village or ``front`` links to."""
         title = _("这次只生成了{village}").format(village=self.site.name)
         homes = tuple(f"{slug}/" for slug in slugs)
         linked = {
             urljoin(f"/{page.url}", link)[1:]
             for page in document_pages(self.site)
             for link in _PAGE_LINK.findall(page.content)
-        }
+        } | {urljoin("/", link)[1:] for link in _PAGE_LINK.findall(front)}
         for url in sorted({*homes, *(url for url in linked if url.startswith(homes))}):
             back = "../" * url.count("/") + self.site.url
             page = Page(url, title, title, f'<h1>{escape(title)}</h1><p><a href="{back}">{_("进入")}</a></p>')
