@@ -245,7 +245,7 @@ def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Pat
         check_village(PackageReader(config).read_package(village), config, AS_OF), config, NO_VERSIONS
     )
     page.goto(address + "qingshi/search/#q=村里欠了多少钱")
-    page.locator("[data-sentence]").first.wait_for()
+    page.locator("[data-sentence]").first.wait_for(state="attached")
     shared(page)
     told = page.evaluate(PASS_ON)
     answers = [one for one in village_answers(data) if one.remarks]

@@ -81,8 +81,8 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
     assert sorted(error.place.file for error in errors) == files
     assert {error.code for error in errors} == {"private-citizen-id"}
     after = pages(repo.root)
-    # The township's page stops vouching for a village that is withheld.
-    vouching = {"households/dong/index.html", "households/dong/search/answers.json"}
+    # The county's and the township's pages stop vouching for a village that is withheld.
+    vouching = {"index.html", "households/dong/index.html", "households/dong/search/answers.json"}
     assert {name for name in before | after if before.get(name) != after.get(name)} <= vouching
     assert tells_of_each("".join(files) + b"".join(after.values()).decode("utf-8", "replace"))
 

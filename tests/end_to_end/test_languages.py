@@ -149,7 +149,8 @@ def test_scripts_speak_the_language_of_the_page(site: Path, browser: Browser):
         browser.new_context(viewport={"width": 360, "height": 740}, service_workers="block") as context,
     ):
         page = context.new_page()
-        page.goto(f"{address}en/qingshi/finance/2026-09/")
+        page.goto(f"{address}en/qingshi/finance/2026-09/", wait_until="networkidle")
+        page.get_by_role("button", name="Filter").click()
         page.locator("[data-share]:visible").first.click()
         page.locator(".cw-panel img").wait_for()
         buttons = page.locator("button:visible").all_inner_texts()

@@ -50,7 +50,11 @@ def test_figures_are_said_as_people_say_them(page: Page, address: str):
 
 
 def test_the_home_page_the_portal_and_a_notice_are_read(page: Page, address: str):
-    for url, words in (("qingshi/", "发分红"), ("", "示范县"), ("qingshi/notice/2026-08-03--water/", "停水")):
+    for url, words in (
+        ("qingshi/", "发分红"),
+        ("", "高龄津贴"),
+        ("qingshi/notice/2026-08-03--water/", "停水"),
+    ):
         page.goto(address + url)
         assert words in "".join(heard(page)[url != "" :]), url
 

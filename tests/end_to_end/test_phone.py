@@ -30,12 +30,17 @@ class Watch:
         self.complaints: list[str] = []
         self.page.on("console", lambda message: self._keep("console", message.type, message.text))
         self.page.on("pageerror", lambda error: self._keep("error", str(error)))
-        self.page.on("requestfailed", lambda request: self._keep("failed", request.url))
+        self.page.on("requestfailed", self._look_at_failure)
         self.page.on("request", self._look_at_request)
         self.page.on("response", self._look_at_response)
 
     def _keep(self, *words: str) -> None:
         self.complaints.append(" ".join(words))
+
+    def _look_at_failure(self, request: Request) -> None:
+        # Leaving a page cancels what its script was still fetching.
+        if (request.resource_type, request.failure) != ("fetch", "net::ERR_ABORTED"):
+            self._keep("failed", request.url)
 
     def _look_at_request(self, request: Request) -> None:
         if urlsplit(request.url).netloc != urlsplit(self.base).netloc:

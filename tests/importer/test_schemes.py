@@ -133,7 +133,7 @@ def test_fine_rates_and_committed_totals_are_shown_as_written(county: NewCounty)
 
     shown = site_text(county, "subsidy*/*/index.html")
 
-    assert [figure for figure in (">2.125<", ">75.6213<", "1,234") if figure not in shown] == []
+    assert [figure for figure in (">2.125亩<", ">75.6213<", "1,234") if figure not in shown] == []
 
 
 def test_a_person_paid_as_much_as_all_others_is_no_total(county: NewCounty):

@@ -108,7 +108,7 @@ def test_only_what_changed_since_the_last_publication_waits(tmp_path: Path, clus
 
     report = built(county, cluster, staging(county, store, "xian"))
 
-    assert 0 < report.staged < 30
+    assert 0 < report.staged <= report.changed < len([*files_below(county / "site/qingshi")])
     assert f"其中 {report.staged} 个工作机早已传好" in published(county, store, "xian")
     release = tmp_path / "www-xian" / "current"
     came = {key.removeprefix("xian/"): content for key, content in store.contents().items()}

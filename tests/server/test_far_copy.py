@@ -101,6 +101,7 @@ def test_a_change_in_one_village_sends_the_files_that_changed_and_no_others(
         "disclosure-log",
         "corrections",
         "households",  # the township's page names the villages that have corrections
+        "index",  # and the county's the latest ones
     }
     assert [path.name for path in (work / "far/releases").iterdir()] == [
         (work / "www/current").resolve().name
