@@ -9,7 +9,7 @@ import io
 import os
 import sys
 from collections.abc import Callable
-from functools import wraps
+from functools import cache, wraps
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -149,11 +149,7 @@ class LazyGroup(click.Group):
         if cmd_name not in VERBS:
             return None
         module, purpose = _VERBS[cmd_name]
-        command: click.Command = getattr(
-            import_module(f"generator._internal.commands.{module}"), module.partition(".")[2]
-        )
-        if cmd_name not in _TRANSLATED_COMMANDS and command.callback is not None:
-            command.callback = _in_source_language(command.callback)
+        command = _load_command(module, is_translated=cmd_name in _TRANSLATED_COMMANDS)
         command.help = _(purpose)
         for member in (command, *getattr(command, "commands", {}).values()):
             translate_usage(member)
@@ -231,6 +227,16 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
         # Scripts read this line, so it is not translated.
         click.echo(f"{context.info_name}, version {engine_version()}")
         context.exit()
+
+
+@cache  # a callback that is wrapped on every run ends by exhausting the stack
+def _load_command(module: str, *, is_translated: bool) -> click.Command:
+    command: click.Command = getattr(
+        import_module(f"generator._internal.commands.{module}"), module.partition(".")[2]
+    )
+    if not is_translated and command.callback is not None:
+        command.callback = _in_source_language(command.callback)
+    return command
 
 
 def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
