@@ -150,6 +150,7 @@ def bytes_of(browser: Browser, base: str, url: str, sent: list[int]) -> dict[str
             page = context.new_page()
             for other in others:
                 page.goto(base + other, wait_until="networkidle")
+                page.wait_for_timeout(SETTLED_MS)  # its late requests are no part of the next page
             sent.clear()
             page.goto(base + url, wait_until="networkidle")
             if worker == "allow":
