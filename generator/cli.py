@@ -28,6 +28,7 @@ try:
     import click
 
     from generator._internal.commands.click_messages import translate_click, translate_usage
+    from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, use_language
     from generator._internal.messages.languages import SOURCE, Language
     from generator._internal.model.finding import SetupError
@@ -177,7 +178,7 @@ class LazyGroup(click.Group):
         try:
             return super().invoke(ctx)
         except (KeyboardInterrupt, click.Abort):
-            click.echo("\n" + _("中断了，没有做完"), err=True)
+            warn("\n" + _("中断了，没有做完"))
             raise SystemExit(_INTERRUPTED) from None
         except BrokenPipeError:
             # Python flushes the output at exit, and would complain of the same pipe.
@@ -225,7 +226,7 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
         from generator._internal.config.engine_version import engine_version
 
         # Scripts read this line, so it is not translated.
-        click.echo(f"{context.info_name}, version {engine_version()}")
+        say(f"{context.info_name}, version {engine_version()}")
         context.exit()
 
 
@@ -288,13 +289,13 @@ def _run_verb() -> None:
             verbs.help = _(_HELP)
             verbs()
     except SetupError as error:
-        click.echo(problem_text(error), err=True)
+        warn(problem_text(error))
         raise SystemExit(3) from None
     except OSError as error:
         message = disk_problem(error)
         if message is None:
             raise
-        click.echo(message, err=True)
+        warn(message)
         raise SystemExit(3) from None
 
 

@@ -210,7 +210,13 @@ def _loose_sentences(module):
 
 
 def _is_output(function):
-    return getattr(function, "attr", getattr(function, "id", "")) in ("echo", "secho", "print", "warning")
+    return getattr(function, "attr", getattr(function, "id", "")) in (
+        "echo",
+        "say",
+        "warn",
+        "print",
+        "warning",
+    )
 
 
 def test_no_finding_is_worded_twice_under_one_code():

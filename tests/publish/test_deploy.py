@@ -12,8 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.common_options import effective_date
 from generator._internal.commands.server.deploy import JobVerbs
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.git.remote.push_outcome import STATUS, Outcome, lacks_backup, read_outcome
 from generator._internal.model.finding import HaltError
 from generator._internal.model.publication_log import NAME as LOG

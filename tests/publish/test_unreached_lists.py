@@ -9,8 +9,9 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.common_options import effective_date
 from generator._internal.commands.server.deploy import JobVerbs
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import RECEIPTS
 from generator._internal.server.deploy_county import deploy_county

@@ -6,20 +6,18 @@ import os
 import sys
 from collections.abc import Iterable
 from datetime import UTC, date, datetime
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 import click
 
+from generator._internal.commands.terminal import draw_progress, warn, write
 from generator._internal.config.settings import Settings
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import CHINA
 from generator._internal.system.atomic_write import replacing, write_all
-from generator._internal.system.console import Console
 
 _MANY_PICTURES = 50
-TERMINAL = Console(click.echo, partial(click.echo, err=True))
 
 
 def county_around(folder: Path) -> Path | None:
@@ -69,7 +67,7 @@ def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
     """Write a report, which need not be in memory at once, part by part."""
     if output is None:
         for part in parts:
-            click.echo(part, nl=False)
+            write(part)
         return
     output.parent.mkdir(parents=True, exist_ok=True)
     path = output.resolve()
@@ -86,10 +84,9 @@ def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
 def show_progress(done: int, total: int, name: str) -> None:
     """Say on standard error how much of something long is done; a terminal shows it in one line."""
     if sys.stderr.isatty():
-        end = "\n" if done == total else ""
-        click.echo(f"\r\033[K{done}/{total} {name}{end}", nl=False, err=True)
+        draw_progress(done, total, name)
     elif done == total or done % 50 == 0:
-        click.echo(f"{done}/{total}", err=True)
+        warn(f"{done}/{total}")
 
 
 def show_pictures_read(done: int, total: int) -> None:
@@ -104,7 +101,7 @@ def settings_without_lists(root: Path) -> Settings:
 
     settings = load_settings(root)
     if settings.lacks_lists:
-        click.echo(_("这里没有名单的仓库，不查名单"), err=True)
+        warn(_("这里没有名单的仓库，不查名单"))
     return settings
 
 
@@ -143,9 +140,7 @@ def day_of_lists(settings: Settings) -> date:
 def report_pinned_day(asked: date | None, settings: Settings) -> None:
     """Warn that ``as_of`` in county.yaml is ignored for the site, unless the county is a demonstration."""
     if asked is None and settings.check_as_of != settings.as_of:
-        click.echo(
-            _("提醒：county.yaml 里的 as_of 对网站不起作用，网站按今天生成；不是演示请删去这一行"), err=True
-        )
+        warn(_("提醒：county.yaml 里的 as_of 对网站不起作用，网站按今天生成；不是演示请删去这一行"))
 
 
 def china_date(moment: datetime) -> date:

@@ -36,6 +36,7 @@ from generator._internal.commands.common_options import (
     root_option,
     write_report,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import load_config, mask_digits
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
@@ -80,7 +81,7 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
                 read=_("、").join(f"{heading}={name}" for heading, name in error.columns.items()),
                 names=_("、").join(COLUMN_NAMES),
             )
-        click.echo(_("没有改动：{problem}。").format(problem=str(error).rstrip("。")) + advice, err=True)
+        warn(_("没有改动：{problem}。").format(problem=str(error).rstrip("。")) + advice)
         raise SystemExit(1) from None
 
 
@@ -96,13 +97,13 @@ def _apply(books: Books, change: BankChange) -> None:
     before = {(mark.month, mark.entity) for mark in standing_marks(books)}
     books.package = replace(books.package, marks=marks)
     now = list(standing_marks(books))
-    click.echo("\n".join(sheets_text(books.village.name, sheets_of(change.concerned, now))))
+    say("\n".join(sheets_text(books.village.name, sheets_of(change.concerned, now))))
     for month, entity in sorted(before - {(mark.month, mark.entity) for mark in now}):
-        click.echo(_("{month} {entity}不再记为已与银行对账。").format(month=month, entity=entity))
+        say(_("{month} {entity}不再记为已与银行对账。").format(month=month, entity=entity))
     for path in change.files:
-        click.echo(_("已更新 {path}").format(path=books.config.display_path(path)))
+        say(_("已更新 {path}").format(path=books.config.display_path(path)))
     if change.files:
-        click.echo(_("请提交这些文件，再运行 cunwu sync。"))
+        say(_("请提交这些文件，再运行 cunwu sync。"))
 
 
 def _required(results: Sequence[Reconciliation], books: Books) -> Sequence[Reconciliation]:

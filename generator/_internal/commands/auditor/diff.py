@@ -24,6 +24,7 @@ from generator._internal.commands.common_options import (
     typed_path,
     write_report,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.config.settings import load_settings
 from generator._internal.diff.compare_periods import compare_periods
@@ -155,7 +156,7 @@ def diff(
         write_report(_FORMATS[form](comparison), output)
         if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
             days = " ".join(names[:2])
-            click.echo(_("更正和新公布分开看：cunwu diff --corrections {days}").format(days=days), err=True)
+            warn(_("更正和新公布分开看：cunwu diff --corrections {days}").format(days=days))
         if comparison.refused:
             raise SystemExit(1)
 
@@ -239,12 +240,12 @@ def _set_driver(root: Path, action: str) -> None:
     content = load_settings(root).content
     if action == "uninstall":
         was_there = remove_driver(content)
-        click.echo(_("已撤去，git diff 恢复原样") if was_there else _("没有设置过，不用撤"))
+        say(_("已撤去，git diff 恢复原样") if was_there else _("没有设置过，不用撤"))
         return
     if install_driver(content, *driver_commands(root)):
-        click.echo(_("已设置：在这份克隆里，git diff 和 git log -p 会逐行说明表格的变动"))
+        say(_("已设置：在这份克隆里，git diff 和 git log -p 会逐行说明表格的变动"))
     else:
-        click.echo(_("已经设置过，不用再写"))
+        say(_("已经设置过，不用再写"))
 
 
 @frozen

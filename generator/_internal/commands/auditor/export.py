@@ -13,6 +13,7 @@ from generator._internal.commands.common_options import (
     root_option,
     settings_without_lists,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 
 _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
@@ -39,19 +40,18 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
 
     day = effective_date(as_of, settings_without_lists(root).as_of)
     result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES)
-    click.echo(
+    say(
         _("已导出 {villages} 个村（含乡镇、县）共 {rows} 行到 {folder}").format(
             villages=result.villages, rows=result.rows, folder=target
         )
     )
-    click.echo(_("补贴、救助等名单不在其中"))
+    say(_("补贴、救助等名单不在其中"))
     if result.held:
-        click.echo(_("{count} 张待更正的表没有导出，见 periods 表").format(count=result.held))
+        say(_("{count} 张待更正的表没有导出，见 periods 表").format(count=result.held))
     if result.withheld:
-        click.echo(
+        warn(
             _("含有不该公开的个人信息，没有导出：{villages}。先运行 cunwu check").format(
                 villages="、".join(result.withheld)
-            ),
-            err=True,
+            )
         )
         raise SystemExit(1)

@@ -33,6 +33,7 @@ from generator._internal.commands.common_options import (
     workers_option,
     write_report_parts,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.messages import N_, _
 from generator._internal.model.period import Period
@@ -111,9 +112,9 @@ def flags(
             report.json() if form == "json" else chain("\ufeff" if output else "", report.csv()), output
         )
         for note in report.notes():
-            click.echo(note, err=True)
+            warn(note)
     if found.failures:
-        click.echo("\n".join(dict.fromkeys(found.failures)), err=True)
+        warn("\n".join(dict.fromkeys(found.failures)))
         raise SystemExit(_CRASHED)
 
 
@@ -156,12 +157,12 @@ def _note(found: CountyFlags, step: Step) -> None:
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
     log = read_flag_log(village, found.config, found.as_of)
-    click.echo(_("已记在 {file}").format(file=found.config.display_path(path)))
+    say(_("已记在 {file}").format(file=found.config.display_path(path)))
     if flag:
-        click.echo(f"{flag.message}\n{log.status(flag).title}")
+        say(f"{flag.message}\n{log.status(flag).title}")
         if before and before.note:
-            click.echo(_("请注意，在这一步以前：{note}").format(note=before.note))
+            say(_("请注意，在这一步以前：{note}").format(note=before.note))
     else:
         unseen = found.unseen(village.slug)
         gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)
-        click.echo("\n".join(one.sentence for one in gone if one.id == step.id))
+        say("\n".join(one.sentence for one in gone if one.id == step.id))

@@ -6,8 +6,7 @@ import difflib
 from collections.abc import Iterator
 from pathlib import Path
 
-import click
-
+from generator._internal.commands.terminal import say, write
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, redacted
 from generator._internal.diff.diff_text import file_heading, file_lines
@@ -28,7 +27,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     Where rows cannot be matched, lines are shown instead, after the reason.
     """
     if len(arguments) < 7:
-        click.echo(_("{path} 有冲突，还没有解决").format(path=arguments[0] if arguments else ""))
+        say(_("{path} 有冲突，还没有解决").format(path=arguments[0] if arguments else ""))
         return
     old, new = _content(arguments[1]), _content(arguments[4])
     config = load_config(root)
@@ -46,13 +45,13 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     title = f"{villages.get(subject.village, '')} {subject.title}".strip()
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)
-    click.echo(file_heading(file))
+    say(file_heading(file))
     lines = list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]
     for line in lines:
-        click.echo(f"  {line}")
+        say(f"  {line}")
     if changes.refusal is not None:
         for line in difflib.unified_diff(list(_lines(old)), list(_lines(new)), lineterm="", n=1):
-            click.echo(line)
+            say(line)
 
 
 def _display_path(path: str, config: CountyConfig) -> str:
@@ -64,7 +63,7 @@ def _display_path(path: str, config: CountyConfig) -> str:
 def print_rows(file: Path) -> None:
     """Print a document's lines, or a table one row a line, each filled cell behind its column's name."""
     for line in _lines(file.read_bytes(), is_table=file.suffix.lower() != ".yaml"):
-        click.echo(line.encode())  # git expects UTF-8, whatever the console has
+        write(f"{line}\n".encode())  # git expects UTF-8, whatever the console has
 
 
 def _lines(content: bytes | None, *, is_table: bool = True) -> Iterator[str]:

@@ -10,6 +10,7 @@ import click
 
 from generator._internal.builder.config_cache import copied_histories, load_county
 from generator._internal.commands.common_options import output_option, root_option, write_report
+from generator._internal.commands.terminal import warn
 from generator._internal.history.rows.asked_rows import UnknownRowError
 from generator._internal.history.rows.row_log import asked_row_log
 from generator._internal.history.rows.row_log_text import row_log_lines
@@ -31,7 +32,7 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
     try:
         found = asked_row_log(" ".join(names), *load_county(root), copied_histories(root))
     except UnknownRowError as unknown:
-        click.echo(unknown, err=True)
+        warn(unknown)
         raise SystemExit(2) from None
     if form == "json":
         lines = [json.dumps({"rows": found, "notes": found.notes}, ensure_ascii=False, indent=1)]

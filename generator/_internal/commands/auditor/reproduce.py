@@ -11,6 +11,7 @@ import click
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.reproduce_site import MismatchKind, SiteMismatch, reproduce_site
 from generator._internal.commands.common_options import root_option, workers_option
+from generator._internal.commands.terminal import say
 from generator._internal.messages import N_, _
 from generator._internal.publish.releases.release_notice import kept_notes
 
@@ -34,7 +35,7 @@ def reproduce(commit: str, site: Path, root: Path, workers: int | None) -> None:
     """Build COMMIT as of the day in SITE's manifest; exit 1 if a file differs."""
     result = reproduce_site(root, commit, site, audit_step=AUDIT_STEP, workers=workers or os.cpu_count() or 1)
     for note in kept_notes(result.published):
-        click.echo(note)
+        say(note)
     _print_mismatches(result.mismatches, result.by_lists, commit, result.day)
 
 
@@ -43,20 +44,16 @@ def _print_mismatches(
 ) -> None:
     others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
     for mismatch in others[:_MAX_LISTED]:
-        click.echo(f"{mismatch.path}：{_(_KINDS[mismatch.kind])}")
+        say(f"{mismatch.path}：{_(_KINDS[mismatch.kind])}")
     if len(others) > _MAX_LISTED:
-        click.echo(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
+        say(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
     if by_lists:
         for mismatch in by_lists[:_MAX_LISTED]:
-            click.echo(_("{path}：{what}").format(path=mismatch.path, what=_(_CAUSED_BY_LIST)))
-        click.echo(
-            _("名单类的 {count} 个文件不同：名单不在公开的历史里，只能核对承诺").format(count=len(by_lists))
-        )
+            say(_("{path}：{what}").format(path=mismatch.path, what=_(_CAUSED_BY_LIST)))
+        say(_("名单类的 {count} 个文件不同：名单不在公开的历史里，只能核对承诺").format(count=len(by_lists)))
     verdict = _("其余的文件都相同") if by_lists else _("一个字节都不差")
     if others:
         verdict = _("有 {count} 个文件不同").format(count=len(others))
-    click.echo(
-        _("从版本 {commit} 按 {day} 重做：{told}").format(commit=commit, day=day.isoformat(), told=verdict)
-    )
+    say(_("从版本 {commit} 按 {day} 重做：{told}").format(commit=commit, day=day.isoformat(), told=verdict))
     if others:
         raise SystemExit(1)

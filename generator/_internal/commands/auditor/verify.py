@@ -13,6 +13,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import effective_date, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.messages import N_, _
 from generator._internal.publish.http_client import is_web_address
 from generator._internal.publish.verify.verify_county import (
@@ -77,20 +78,18 @@ def print_verification(result: Verification, form: str = "text") -> None:
     findings, notes = result.findings, [*result.notes, *result.skipped]
     if form == "json":
         report = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
-        click.echo(json.dumps(report, ensure_ascii=False, indent=1))
+        say(json.dumps(report, ensure_ascii=False, indent=1))
         return
     for line in notes:
-        click.echo(line)
+        say(line)
     errors = sum(finding.is_error for finding in findings)
     for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
-        click.echo(line_with_file(finding))
+        say(line_with_file(finding))
     if len(findings) > _MAX_LISTED:
-        click.echo(
-            _("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _MAX_LISTED)
-        )
+        say(_("还有 {count} 处没有列出，用 --format json 全部列出").format(count=len(findings) - _MAX_LISTED))
     if len(findings) > errors:
-        click.echo(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
+        say(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
     if errors:
-        click.echo(_("不相符 {count} 处").format(count=errors))
+        say(_("不相符 {count} 处").format(count=errors))
     else:
-        click.echo(_("这次看过的都相符") if result.skipped else _("全部相符"))
+        say(_("这次看过的都相符") if result.skipped else _("全部相符"))

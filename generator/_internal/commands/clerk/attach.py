@@ -11,6 +11,7 @@ import click
 from generator._internal.commands.arguments import resolve_item, resolve_stem, resolve_village
 from generator._internal.commands.clerk.attach_invoices import attach_proposed, read_stored, write_attached
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.importer.receipts.attach_receipts import (
@@ -156,7 +157,7 @@ def attach(
             config, county, chosen_village, period, uploads, day, is_confirmed=is_confirmed, covers=covers
         )
         if is_confirmed and ocr_problem():
-            click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
+            say(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
         raise SystemExit(0 if is_done else 1)
     if chosen_village is None or not item or not period:
         raise click.UsageError(_("请用 --village、--item、--period 写明附在哪里"))
@@ -179,7 +180,7 @@ def attach(
     )
     _write(config, target, outcome, is_detached=False)
     if outcome.added and ocr_problem():
-        click.echo(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
+        say(_("图上的字和二维码程序没有看（{why}），要人看").format(why=_(ocr_problem())))
 
 
 def _erase(config: CountyConfig, digest: str, reason: str) -> None:
@@ -199,12 +200,12 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
     write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
     store.remove(found)
     message = _("已从这里的票据库删去。请提交 {file} 并推送；还附着它的记录会写「票据图像暂缺」")
-    click.echo(message.format(file=ERASED))
+    say(message.format(file=ERASED))
     for path in erase_invoices(config, found):
         message = _("发票上读到的已从 {file} 删去，请一起提交；历史里的用 cunwu privacy purge 清除")
-        click.echo(message.format(file=config.display_path(path)))
+        say(message.format(file=config.display_path(path)))
     if not all(reasons[sha256] for sha256 in found):
-        click.echo(_("没有写 --reason：公开日志只记销毁了一张票据，不记为什么"))
+        say(_("没有写 --reason：公开日志只记销毁了一张票据，不记为什么"))
 
 
 def _item(config: CountyConfig, wanted: str, period: str) -> DisclosureItem:
@@ -245,24 +246,24 @@ def _content(path: Path) -> bytes:
 
 def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *, is_detached: bool) -> None:
     for finding in outcome.findings:
-        click.echo(line_with_file(finding), err=True)
+        warn(line_with_file(finding))
     if outcome.has_errors:
-        click.echo(_("没有附上，什么也没有改") if not is_detached else _("没有去掉，什么也没有改"), err=True)
+        warn(_("没有附上，什么也没有改") if not is_detached else _("没有去掉，什么也没有改"))
         raise SystemExit(1)
     write_attached(config, target, outcome)
     for receipt in outcome.added:
         sign = "-" if is_detached else "+"
-        click.echo(f"  {sign} {receipt.caption} {receipt.sha256[:_DIGEST_PREFIX]}")
+        say(f"  {sign} {receipt.caption} {receipt.sha256[:_DIGEST_PREFIX]}")
         for invoice in outcome.invoices.get(receipt.sha256, ()):
-            click.echo(f"    {described(invoice)}")
+            say(f"    {described(invoice)}")
     if outcome.covered:
         message = _("图上涂黑了 {count} 处，请打开票据库里的图再看一眼")
-        click.echo(message.format(count=outcome.covered))
+        say(message.format(count=outcome.covered))
     if not outcome.added:
-        click.echo(_("这些票据已经附过，没有变化"))
+        say(_("这些票据已经附过，没有变化"))
     else:
         text = _("{path} 已写好，这里现在有票据 {count} 张；请运行 cunwu check，再提交")
-        click.echo(text.format(path=outcome.display_path, count=len(outcome.receipts)))
+        say(text.format(path=outcome.display_path, count=len(outcome.receipts)))
 
 
 def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> None:
@@ -289,8 +290,8 @@ def _print_receipts(
         if (name and name != reference.item and name not in titles) or (period and period != reference.stem):
             continue
         count += 1
-        click.echo(_receipt_line(config, reference))
-    click.echo(_("共 {count} 张").format(count=count))
+        say(_receipt_line(config, reference))
+    say(_("共 {count} 张").format(count=count))
 
 
 def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
@@ -309,8 +310,8 @@ def _print_unused(config: CountyConfig, county: County) -> None:
     store = store_of(config.settings)
     names = list(unused_receipts(config, county, store)) if store is not None else []
     for name in names:
-        click.echo(name)
-    click.echo(
+        say(name)
+    say(
         _("票据库里没有哪张表提到的图像 {count} 张；以前的版本可能还提到，删不删由县里定").format(
             count=len(names)
         )

@@ -8,6 +8,7 @@ from datetime import date
 
 import click
 
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.importer.receipts.attach_receipts import AttachResult, ReceiptTarget, attach_files
 from generator._internal.importer.receipts.list_receipts import named_receipts
@@ -41,10 +42,10 @@ def write_attached(config: CountyConfig, target: ReceiptTarget, outcome: AttachR
 
 def _note(config: CountyConfig, village: Village, item: str, stem: str, invoices: Invoices) -> None:
     if invoices and config.settings.private_content is None:
-        click.echo(_("这里没有不公开的目录，发票上读到的没有记下；请在有它的电脑上运行 cunwu attach --read"))
+        say(_("这里没有不公开的目录，发票上读到的没有记下；请在有它的电脑上运行 cunwu attach --read"))
     for path, content in with_invoices_noted(config, village.folder, item, stem, invoices).items():
         write_atomic(path, content)
-        click.echo(_("发票上读到的记在 {path}，不公开；请一起提交").format(path=config.display_path(path)))
+        say(_("发票上读到的记在 {path}，不公开；请一起提交").format(path=config.display_path(path)))
 
 
 def attach_proposed(
@@ -76,20 +77,20 @@ def attach_proposed(
         raise click.UsageError(_("账上还没有可以附发票的支出，请先导入这一期的财务收支"))
     files, findings = invoice_files(uploads)
     for finding in findings:
-        click.echo(line_with_file(finding), err=True)
+        warn(line_with_file(finding))
     done, left = 0, len(findings)
     for file, proposal in zip(files, propose([file.invoices or () for file in files], payments), strict=True):
         invoices, name = file.invoices or (), file.shown_name
         sellers = (f"· {_('销售方')} {printable(one.seller)}" for one in invoices if one.seller)
-        click.echo(" ".join((name, *map(described, invoices), *sellers)))
+        say(" ".join((name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:
-            click.echo(f"  ? {proposal.why}")
+            say(f"  ? {proposal.why}")
             left += not proposal.is_attached
             equal = [choice for choice in proposal.choices if invoices[0].is_for(choice.amount)]
             for choice in () if proposal.is_attached else (equal or proposal.choices)[:3]:
-                click.echo(f"    --period {choice.stem} --row {choice.title}")
+                say(f"    --period {choice.stem} --row {choice.title}")
             continue
-        click.echo(f"  → {payment.title} ({proposal.why})")
+        say(f"  → {payment.title} ({proposal.why})")
         if is_confirmed:
             target = ReceiptTarget(village, ledgers[payment.stem].item, payment.stem, payment.key)
             outcome = attach_files(
@@ -102,21 +103,19 @@ def attach_proposed(
                 county=county,
             )
             for finding in outcome.findings:
-                click.echo(line_with_file(finding), err=True)
+                warn(line_with_file(finding))
             if outcome.has_errors:
                 left += 1
                 continue
             write_attached(config, target, outcome)
         done += 1
     if is_confirmed:
-        click.echo(
-            _("附好 {count} 张，{left} 张没有附；请运行 cunwu check，再提交").format(count=done, left=left)
-        )
+        say(_("附好 {count} 张，{left} 张没有附；请运行 cunwu check，再提交").format(count=done, left=left))
     else:
         text = _(
             "{count} 张找到了那一笔，{left} 张没有。还没有附：核对过、看过图的，加 --yes --looked-at 再运行"
         )
-        click.echo(text.format(count=done, left=left))
+        say(text.format(count=done, left=left))
     return not left
 
 
@@ -136,7 +135,7 @@ def read_stored(config: CountyConfig, villages: Sequence[Village]) -> None:
                 invoices = {digest: files[0].invoices} if files and files[0].invoices else {}
                 _note(config, village, reference.item, reference.stem, invoices)
                 count, unread = count + len(invoices), unread + (not invoices)
-    click.echo(
+    say(
         _("新读了 {count} 张发票；{left} 张票据不是电子发票、读不出或不在票据库里").format(
             count=count, left=unread
         )

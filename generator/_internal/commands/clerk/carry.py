@@ -12,6 +12,7 @@ from generator._internal.checks.arithmetic.continuity import account_prefix, car
 from generator._internal.checks.figures import money
 from generator._internal.commands.arguments import resolve_village
 from generator._internal.commands.common_options import effective_date, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.write.catch_up import CaughtUp, catch_up
 from generator._internal.messages import _
@@ -42,20 +43,20 @@ def carry(village: str | None, root: Path) -> None:
         for table in tables:
             path = next(Path(file.path) for file in listing.files if file.display_path == table.old.path)
             write_atomic(path, table.content, mode=path.stat().st_mode & 0o777)
-            click.echo("\n  ".join(_change_lines(table)))
+            say("\n  ".join(_change_lines(table)))
         count += len(tables)
         errors += left
     if count:
-        click.echo(_("已结转 {count} 张表，请核对后提交").format(count=count))
+        say(_("已结转 {count} 张表，请核对后提交").format(count=count))
     if errors:
-        click.echo(_("下面的错误不能靠结转改对，请核对、改好后再运行一次："))
+        say(_("下面的错误不能靠结转改对，请核对、改好后再运行一次："))
         for error in errors:
             # The usual hint would advise this very command.
             hint = error.sheet_hint if error.code == "continuity" else error.hint
-            click.echo(line_with_file(masked(replace(error, hint=hint))))
+            say(line_with_file(masked(replace(error, hint=hint))))
         raise SystemExit(1)
     if not count:
-        click.echo(_("没有要结转的"))
+        say(_("没有要结转的"))
 
 
 def _change_lines(table: CaughtUp) -> Iterator[str]:

@@ -10,6 +10,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_now
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 
@@ -63,10 +64,10 @@ def serve_county_desk(
     # Only now: the port shows that no other desk is working in the clones.
     context.start_publishing()
     if problem := retire_unused_keys(context):
-        click.echo(problem, err=True)
+        warn(problem)
     start_clean_up(context)
     start_warm_up(context)
     sys.setswitchinterval(_SWITCH_SECONDS)
-    click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
+    say(_("填报台已经打开，请用浏览器打开 {address}").format(address=f"{county_desk.address}/"))
     sys.stdout.flush()
     serve()

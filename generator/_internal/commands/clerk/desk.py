@@ -11,7 +11,8 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.clerk.county_desk import checked_address, serve_county_desk
-from generator._internal.commands.common_options import TERMINAL, china_now, root_option
+from generator._internal.commands.common_options import china_now, root_option
+from generator._internal.commands.terminal import TERMINAL, say
 from generator._internal.messages import N_, _
 
 
@@ -100,7 +101,7 @@ def desk(
         if lan:
             raise click.UsageError(_("--lan 只用于一台电脑的填报台，不能和 --address 一起写"))
         if invite:
-            click.echo(invite_administrator(checked_address(address), home, invite, china_now()))
+            say(invite_administrator(checked_address(address), home, invite, china_now()))
         else:
             serve_county_desk(root, home, port, address, site)
         return
@@ -123,12 +124,12 @@ def desk(
         clear_untrusted_proxy_headers=True,
     )
     address = f"http://127.0.0.1:{port}/"
-    click.echo(_("填报台已经打开，请用浏览器打开 {address}").format(address=address))
+    say(_("填报台已经打开，请用浏览器打开 {address}").format(address=address))
     if lan_host:
         message = _("手机连上同一个网络，扫首页上的二维码，或打开（只能用一次）：{address}")
-        click.echo(message.format(address=access.invitation))
-        click.echo(_("注意：这条线路没有加密，请只在自己单位的网络里用。"))
-    click.echo(_("用完按 Ctrl+C，或直接关掉这个窗口。"))
+        say(message.format(address=access.invitation))
+        say(_("注意：这条线路没有加密，请只在自己单位的网络里用。"))
+    say(_("用完按 Ctrl+C，或直接关掉这个窗口。"))
     sys.stdout.flush()
     if not no_browser:
         threading.Timer(0.5, webbrowser.open, [address]).start()

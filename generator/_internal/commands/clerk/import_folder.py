@@ -12,9 +12,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-import click
-
 from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.commands.terminal import warn
 from generator._internal.importer.documents.import_documents import DocumentImport
 from generator._internal.importer.folders.import_batches import import_batch, sorting_context
 from generator._internal.importer.folders.sort_files import (
@@ -158,7 +157,7 @@ def import_folder(
     for number, file in enumerate(files, 1):
         entries.append(sort_file(file, run.options.asked, context))
         if number % _PROGRESS_STEP == 0 or number == len(files):
-            click.echo(_("已看过 {done}/{total} 个文件").format(done=number, total=len(files)), err=True)
+            warn(_("已看过 {done}/{total} 个文件").format(done=number, total=len(files)))
     originals, copies = without_copies(entries)
     summary.sections["copies"] = _shortened([f"{copy} = {name}" for copy, name in copies.items()])
     summary.sections["unread"] = _shortened(unread)
@@ -171,7 +170,7 @@ def import_folder(
     for number, batch in enumerate(batches, 1):
         name = batch[0].villages[0].name if batch[0].villages else _("看不出是哪个村的")
         text = _("[{done}/{total}] {village}：{count} 个文件")
-        click.echo(text.format(done=number, total=len(batches), village=name, count=len(batch)), err=True)
+        warn(text.format(done=number, total=len(batches), village=name, count=len(batch)))
         report = import_batch(batch, run)
         summary.add(report, [entry.file.name for entry in batch])
         summary.counts["lists"] += sum(t.is_sound and t.draft.item.is_private for t in report.placed)

@@ -38,6 +38,7 @@ from generator._internal.commands.common_options import (
     root_option,
     write_report,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, printable
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.header_names import ColumnMapping
@@ -261,10 +262,10 @@ def import_sheets(
     report, notes = display_lists(names, run, until) if displays else (import_documents(sources, run), [])
     write_report(_render_report(report, form, is_dry=dry_run), output)
     for note in notes:
-        click.echo(note, err=form != "text")
+        (warn if form != "text" else say)(note)
     if mark is not None:
         for written in write_annotated(files, report, mark):
-            click.echo(_("要改的地方标在 {path}").format(path=written), err=form != "text")
+            (warn if form != "text" else say)(_("要改的地方标在 {path}").format(path=written))
     if report.has_errors:
         raise SystemExit(1)
 
@@ -282,7 +283,7 @@ def _import_folders(
         folder_files(named_paths, files), unread_in(named_paths, files), run, summary
     ):
         for written in _annotated({file.path: file.name for file in batch}, report, mark) if mark else ():
-            click.echo(_("要改的地方标在 {path}").format(path=written), err=True)
+            warn(_("要改的地方标在 {path}").format(path=written))
     lines = list(summary.lines(is_dry=not run.options.writes))
     write_report(_rendered(summary.facts, summary.findings, lines, form), output)
     if summary.counts["errors"]:

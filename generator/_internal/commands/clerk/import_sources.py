@@ -9,6 +9,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.terminal import warn
 from generator._internal.config.county_config import mask_digits, printable
 from generator._internal.importer.folders.sort_files import FolderFile
 from generator._internal.importer.recognise.identity.other_books import VOID
@@ -73,7 +74,7 @@ def _importable_files(folder: Path) -> list[Path]:
     found = [path for path, reason in entries if not reason]
     for path, reason in entries:
         if reason:
-            click.echo(_("没有读 {name}").format(name=_with_reason(str(path), reason)), err=True)
+            warn(_("没有读 {name}").format(name=_with_reason(str(path), reason)))
     imported = [path for path in found if path.suffix.lower() in _IMPORTED_SUFFIXES]
     if not imported:
         raise click.UsageError(
@@ -85,7 +86,7 @@ def _importable_files(folder: Path) -> list[Path]:
     if others:
         text = _("{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名")
         names = "、".join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
-        click.echo(text.format(path=printable(str(folder)), count=len(others), names=names), err=True)
+        warn(text.format(path=printable(str(folder)), count=len(others), names=names))
     return imported
 
 

@@ -14,6 +14,7 @@ from generator._internal.commands.arguments import (
     resolve_village,
 )
 from generator._internal.commands.common_options import root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.catalogue.describe_field import form_comment
 from generator._internal.config.county_config import load_config
 from generator._internal.diff.running_numbers import has_running_number
@@ -61,7 +62,7 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
         raise click.UsageError(_("{path} 已经存在").format(path=path))
     form = blank_form(version) if full else short_form(version, list_files(found_village, config).files)
     write_atomic(path, form.encode())
-    click.echo(_("已新建 {path}，填好后运行 cunwu check").format(path=path))
+    say(_("已新建 {path}，填好后运行 cunwu check").format(path=path))
 
 
 def blank_form(item: DisclosureItem) -> str:

@@ -14,6 +14,7 @@ from generator._internal.commands.common_options import (
     effective_date,
     root_option,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 
 
@@ -25,7 +26,7 @@ def clear_expired_posters(root: Path) -> None:
     from generator._internal.config.settings import load_settings
 
     for path in clear_posters(root, day_of_lists(load_settings(root))):
-        click.echo(_("公示期已满，删去了印有名单的张贴页：{path}").format(path=path), err=True)
+        warn(_("公示期已满，删去了印有名单的张贴页：{path}").format(path=path))
 
 
 @click.command()
@@ -65,16 +66,16 @@ def poster(
     clear_expired_posters(root)
     posters = open_posters(root, village, effective_date(as_of, settings.as_of), effective_date(None, None))
     if posters.leaks:
-        click.echo(_("含有不该公开的个人信息，没有印；请先改好："), err=True)
+        warn(_("含有不该公开的个人信息，没有印；请先改好："))
         for finding in posters.leaks:
-            click.echo(f"  {line_with_file(finding)}", err=True)
+            warn(f"  {line_with_file(finding)}")
         raise SystemExit(1)
     item_names = {name for item in posters.village_data.shown_items() for name in (item.name, item.title)}
     for name in items:
         if name not in item_names:
             raise click.UsageError(_("这个村没有公开项目「{item}」").format(item=name))
     if not settings.site_url:
-        click.echo(_("site_config/county.yaml 没有填 site_url（网站地址），张贴页上没有二维码"), err=True)
+        warn(_("site_config/county.yaml 没有填 site_url（网站地址），张贴页上没有二维码"))
     out = out or root / "build" / "posters"
     count = 0
     for printout in posters.print(period, items, paper=paper.lower(), most_rows=rows or MOST_ROWS):
@@ -84,25 +85,21 @@ def poster(
         if printout.is_list:
             note_poster(root, path, has_names=not (printout.is_closed or printout.is_held_back))
         count += 1
-        click.echo(
-            _("{title}：{pages} 页 {path}").format(title=printout.title, pages=printout.pages, path=path)
-        )
+        say(_("{title}：{pages} 页 {path}").format(title=printout.title, pages=printout.pages, path=path))
         if printout.is_held_back:
-            click.echo(_("  这张表待更正，只印了说明，没有印表"))
+            say(_("  这张表待更正，只印了说明，没有印表"))
         if printout.is_lacking:
-            click.echo(_("  名单正在公示，但这台机器上缺少它，只印了户数和合计"))
+            say(_("  名单正在公示，但这台机器上缺少它，只印了户数和合计"))
         elif printout.is_closed:
-            click.echo(_("  名单不在公示期，只印户数和合计；还没有开始公示的，加 --as-of 张贴那天可以先印"))
+            say(_("  名单不在公示期，只印户数和合计；还没有开始公示的，加 --as-of 张贴那天可以先印"))
         if printout.is_cut:
-            click.echo(_("  条数太多，只印了合计；要全部印出，请加 --rows 更大的数"))
+            say(_("  条数太多，只印了合计；要全部印出，请加 --rows 更大的数"))
         if printout.missing:
-            click.echo(
-                _("  这台机器的字体里没有这些字，印出来是空框：{letters}").format(letters=printout.missing)
-            )
+            say(_("  这台机器的字体里没有这些字，印出来是空框：{letters}").format(letters=printout.missing))
     if not count:
         raise click.UsageError(
             _("{village}在「{period}」没有公开过什么。期间写成 2026-09、2026Q3、2026").format(
                 village=posters.village_data.village.name, period=period
             )
         )
-    click.echo(_("共 {count} 份，在 {folder}").format(count=count, folder=out))
+    say(_("共 {count} 份，在 {folder}").format(count=count, folder=out))

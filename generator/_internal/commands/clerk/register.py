@@ -15,6 +15,7 @@ from generator._internal.commands.arguments import (
     resolve_village,
 )
 from generator._internal.commands.common_options import DateParam, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.register.edit_register import Statement, StatementError, with_statement
 from generator._internal.messages import N_, _
@@ -83,10 +84,10 @@ def register(
     except StatementError as error:
         raise click.UsageError(str(error)) from None
     if after == before:
-        click.echo(_("和已经登记的一样，不用再登记"))
+        say(_("和已经登记的一样，不用再登记"))
         return
     write_atomic(path, after)
-    click.echo(_("已写进 {path}，请提交").format(path=file))
+    say(_("已写进 {path}，请提交").format(path=file))
 
 
 def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:

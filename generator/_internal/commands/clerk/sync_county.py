@@ -10,7 +10,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL, root_option
+from generator._internal.commands.common_options import root_option
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.desk.sync.sync_clone import fetch_receipts, send_before_push, sync_clone
 from generator._internal.messages import N_
 

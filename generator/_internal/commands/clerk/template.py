@@ -14,6 +14,7 @@ from generator._internal.commands.arguments import (
     resolve_village,
 )
 from generator._internal.commands.common_options import county_here, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.excel_output.workbook_template import template_bytes
 from generator._internal.messages import N_, _
@@ -57,7 +58,7 @@ def template(items: tuple[str, ...], root: Path, village: str, period: str, out:
     out.mkdir(parents=True, exist_ok=True)
     for path, content in workbooks:
         write_atomic(path, content)
-        click.echo(_("已写 {path}，填好后运行 cunwu import").format(path=path))
+        say(_("已写 {path}，填好后运行 cunwu import").format(path=path))
 
 
 def _require_table(item: DisclosureItem) -> None:

@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_now, root_option
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.admission.admission_request import read_request
 from generator._internal.desk.admission.by_administrator import AdmittedAt, admit_as_administrator
@@ -30,17 +31,17 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         titles |= {place.folder: place.name for place in county.villages} | {EVERYWHERE: _("全县")}
         places = "、".join(titles.get(place, place) for place in request.person.places)
         text = _("{role}申请审核{places}，核对号 {number}")
-        click.echo(text.format(role=request.person.role, places=places, number=request.check_number))
+        say(text.format(role=request.person.role, places=places, number=request.check_number))
         if not is_confirmed and not click.confirm(_("向本人问过核对号，而且这个人不是交表的人？")):
             raise GitRefusedError(_("没有批准"))
         moment = china_now()
         admitted_at = admit_as_administrator(record_roots, request, moment, is_offline=is_offline)
     except GitRefusedError as refusal:
-        click.echo(str(refusal), err=True)
+        warn(str(refusal))
         raise SystemExit(1) from None
     if admitted_at is AdmittedAt.SERVER:
-        click.echo(_("已批准，服务器收下了。请申请的人在填报台的「已公开」里按一次「送出」，就能审核了"))
+        say(_("已批准，服务器收下了。请申请的人在填报台的「已公开」里按一次「送出」，就能审核了"))
         return
-    click.echo(_("已批准，只记在这台电脑上"))
+    say(_("已批准，只记在这台电脑上"))
     if is_offline:
-        click.echo(_("请用同一个申请码，在服务器和收包的电脑上也批准：有 keepers 的县，那里不收别人带来的"))
+        say(_("请用同一个申请码，在服务器和收包的电脑上也批准：有 keepers 的县，那里不收别人带来的"))

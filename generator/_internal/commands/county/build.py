@@ -21,6 +21,7 @@ from generator._internal.commands.common_options import (
     show_progress,
     workers_option,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 
 if TYPE_CHECKING:
@@ -92,7 +93,7 @@ def build(
             scheduler,
             content_from,
             patience,
-            notify=lambda text: click.echo(text, err=True),
+            notify=warn,
             deliver=_staging(root, address, endpoint) if address else None,
         )
     if preview:
@@ -134,7 +135,7 @@ def build_and_report(
         is_whole=is_whole,
         progress=show_progress,
         lock_timeout=wait,
-        notify=lambda text: click.echo(text, err=True),
+        notify=warn,
         today=effective_date(None, None),
         has_audit_site=has_audit_site,
     )
@@ -181,7 +182,7 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
 
 def print_report(report: BuildReport, seconds: float) -> None:
     """Say what a build did, and what it left undone."""
-    click.echo(
+    say(
         _(
             "生成 {built} 个网站（{pages} 页），{unchanged} 个没有变化；"
             "写入 {changed} 个文件，删去 {removed} 个，用时 {seconds:.1f} 秒"
@@ -195,33 +196,29 @@ def print_report(report: BuildReport, seconds: float) -> None:
         )
     )
     if report.staged:
-        click.echo(
+        say(
             _("{staged} 个对象已经传到存储桶里等着，用 cunwu publish --bucket 换上").format(
                 staged=report.staged
             )
         )
     for failure in report.failures:
-        click.echo(
-            _("{name}（{slug}）没有生成，原来的网页保持不动：").format(name=failure.name, slug=failure.slug),
-            err=True,
-        )
-        click.echo(failure.reason.rstrip(), err=True)
+        warn(_("{name}（{slug}）没有生成，原来的网页保持不动：").format(name=failure.name, slug=failure.slug))
+        warn(failure.reason.rstrip())
     for withheld in report.withheld:
-        click.echo(
+        warn(
             _("{name}（{slug}）含有不该公开的个人信息，网页没有更新：").format(
                 name=withheld.name, slug=withheld.slug
-            ),
-            err=True,
+            )
         )
     from generator._internal.reports.finding_text import line_with_file
 
     if not report.errors and not report.warnings:
-        click.echo(_("没有发现问题"))
+        say(_("没有发现问题"))
         return
-    click.echo(
+    say(
         _("错误 {errors} 处，提醒 {warnings} 处；详情请运行 cunwu check").format(
             errors=len(report.errors), warnings=report.warnings
         )
     )
     for finding in (*report.errors, *report.reminders):
-        click.echo(f"  {line_with_file(finding)}", err=True)
+        warn(f"  {line_with_file(finding)}")

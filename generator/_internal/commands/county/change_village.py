@@ -10,6 +10,7 @@ import click
 
 from generator._internal.commands.arguments import resolve_township, resolve_village
 from generator._internal.commands.common_options import DateParam, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.messages import N_, _
 from generator._internal.records.find_files import walk_county
@@ -92,11 +93,9 @@ def rename(old: str, name: str, code: str, root: Path) -> None:
         raise click.UsageError(str(error)) from None
     _write(config, files)
     if name:
-        click.echo(
-            _("{old}改名为{new}，网址 {slug}/ 不变").format(old=village.name, new=name, slug=village.slug)
-        )
+        say(_("{old}改名为{new}，网址 {slug}/ 不变").format(old=village.name, new=name, slug=village.slug))
     if code:
-        click.echo(_("代码由 {old} 换成 {new}，原来的代码仍然通到这里").format(old=village.code, new=code))
+        say(_("代码由 {old} 换成 {new}，原来的代码仍然通到这里").format(old=village.code, new=code))
     _print_next_steps()
 
 
@@ -117,11 +116,11 @@ def _replace_villages(
     names = "、".join([*(new.name for new in new_villages), *(village.name for village in existing)])
     for village in closing:
         message = _("{old}（{slug}/）自 {day} 起由{names}接续：记录、网址和二维码都保留，到期的公开不再催")
-        click.echo(message.format(old=village.name, slug=village.slug, day=first, names=names))
+        say(message.format(old=village.name, slug=village.slug, day=first, names=names))
     for new in new_villages:
         path = config.display_path(config.settings.content / new.township / new.slug)
-        click.echo(_("已新建{name}：{path}，网址 {slug}/").format(name=new.name, path=path, slug=new.slug))
-    click.echo(_("新的村第一期账的上期结余，照抄旧村最后一期的本期结余，备注写明是哪个村哪一期"))
+        say(_("已新建{name}：{path}，网址 {slug}/").format(name=new.name, path=path, slug=new.slug))
+    say(_("新的村第一期账的上期结余，照抄旧村最后一期的本期结余，备注写明是哪个村哪一期"))
     _print_next_steps()
 
 
@@ -132,13 +131,11 @@ def _write(config: CountyConfig, files: Mapping[Path, bytes]) -> None:
             _("没有改，改了会有错：{problem}").format(problem=f"{errors[0].message}。{errors[0].hint}")
         )
     for path in files:
-        click.echo(_("已写 {path}").format(path=config.display_path(path)))
+        say(_("已写 {path}").format(path=config.display_path(path)))
 
 
 def _print_next_steps() -> None:
-    click.echo(
-        _("请看一遍 git diff 再提交；名单（people.yaml）要改的一起改，再重写服务器配置：cunwu server-config")
-    )
+    say(_("请看一遍 git diff 再提交；名单（people.yaml）要改的一起改，再重写服务器配置：cunwu server-config"))
 
 
 def _parse_new_village(text: str, township: str) -> NewVillage:

@@ -23,6 +23,7 @@ from generator._internal.commands.common_options import (
     workers_option,
     write_report_parts,
 )
+from generator._internal.commands.terminal import warn
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, SetupError
@@ -190,9 +191,7 @@ def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
     )
     villages = [one for one in county.villages if config.settings.content / one.folder in folders]
     if len(villages) > _STAGED_VILLAGES:
-        click.echo(
-            _("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES), err=True
-        )
+        warn(_("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES))
     return list(map(masked, staged_errors(top, paths, config, county, villages[:_STAGED_VILLAGES], day)))
 
 
@@ -204,7 +203,7 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     for file, content in canonical_files(load_config(root), below):
         path = Path(file.path)
         write_atomic(path, content, mode=path.stat().st_mode & 0o777)
-        click.echo(_("已改写成规范写法：{path}").format(path=file.display_path), err=True)
+        warn(_("已改写成规范写法：{path}").format(path=file.display_path))
 
 
 def report_parts(form: str, findings: Collection[Finding], summary: str, *, shows_all: bool) -> Iterator[str]:

@@ -12,6 +12,7 @@ from typing import Any
 
 import click
 
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.publish.http_client import http_request
@@ -68,20 +69,20 @@ def comment(file: Path, host: str, api: str, repository: str, number: int) -> No
     """
     token = os.environ.get("CUNWU_TOKEN", "")
     if not file.is_file():
-        click.echo(_("没有评论：还没有检查结果 {file}").format(file=file), err=True)
+        warn(_("没有评论：还没有检查结果 {file}").format(file=file))
         return
     text = file.read_text(encoding="utf-8")
     if not text.startswith(MARKER):
         raise click.UsageError(_("{file} 不是 cunwu check --format markdown 写的").format(file=file))
     if not token:
-        click.echo(_("没有评论：没有设置 CUNWU_TOKEN"), err=True)
+        warn(_("没有评论：没有设置 CUNWU_TOKEN"))
         return
     try:
         was_there = put_comment(MergeRequest(host, api, repository, number), text, token)
     except CommentError as error:
-        click.echo(_("没有评论：{problem}").format(problem=error), err=True)
+        warn(_("没有评论：{problem}").format(problem=error))
         return
-    click.echo(_("评论已更新") if was_there else _("已写评论"))
+    say(_("评论已更新") if was_there else _("已写评论"))
 
 
 def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:

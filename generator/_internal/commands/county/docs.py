@@ -11,6 +11,7 @@ import click
 
 from generator._internal.audit.flags.red_flag import numbers_of
 from generator._internal.audit.flags.registry import RED_FLAGS
+from generator._internal.commands.terminal import say
 from generator._internal.messages import N_, Wording, _
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
@@ -56,7 +57,7 @@ def docs(context: click.Context, target: Path) -> None:
     files = manual_files(root, load_settings(root), generated_parts(verbs), red_flag_pages())
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
-    click.echo(
+    say(
         _("手册 {pages} 页写在 {folder}，用浏览器打开 {folder}/index.html").format(pages=pages, folder=target)
     )
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import effective_date, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.messages import _
 
 
@@ -24,7 +25,7 @@ def export_docs(village: str, target: Path, root: Path) -> None:
         raise click.UsageError(_("{folder} 不是空文件夹").format(folder=target))
     site = load_site(root, village, effective_date(None, None))
     export(site, load_settings(root), target, root=root)
-    click.echo(
+    say(
         _("已导出 {pages} 页到 {folder}，在那里运行 mkdocs build 即可").format(
             pages=len(site.pages), folder=target
         )

@@ -13,6 +13,7 @@ import click
 from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.county.upgrade import unpinned
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
@@ -129,7 +130,7 @@ def init(
         commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)
-    click.echo(
+    say(
         _(
             "已建立 {folder}（提交 {commit}）：{count} 个公开项目，{townships} 个乡镇，程序 {engine} 版"
         ).format(
@@ -142,11 +143,11 @@ def init(
     )
     if answers is not None and answers.villages:
         text = _("照名单建了 {count} 个村（社区），网址名是村名的拼音")
-        click.echo(text.format(count=len(answers.villages)))
+        say(text.format(count=len(answers.villages)))
     for note in notes:
-        click.echo(note)
+        say(note)
     if not is_pinned(engine.requirement):
-        click.echo(unpinned())
+        say(unpinned())
     _print_next_steps(folder, private_folder, answers)
 
 
@@ -199,19 +200,19 @@ def _first_day(start: date | None) -> date:
 
 def _wizard(start: date) -> CountyAnswers:
     """Prompt for the answers, repeating a question after an invalid answer."""
-    click.echo(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
+    say(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
     code = click.prompt(_("1. 县的区划代码（6 位或 12 位）"), value_proc=_with_usage_errors(county_code))
     name = click.prompt(_("2. 县的名称"), value_proc=_with_usage_errors(_name))
-    click.echo(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
+    say(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
     townships: list[TownshipAnswer] = []
     while text := click.prompt(f"   {len(townships) + 1}", default="", show_default=False).strip():
         try:
             township = township_answer(text, code, townships)
         except AnswerError as error:
-            click.echo(f"   {error}")
+            say(f"   {error}")
             continue
         townships.append(township)
-        click.echo(_("   {name}，代码 {code}，文件夹 {folder}").format(**_township_placeholders(township)))
+        say(_("   {name}，代码 {code}，文件夹 {folder}").format(**_township_placeholders(township)))
     return CountyAnswers(code, name, tuple(townships), start)
 
 
@@ -243,21 +244,17 @@ def _setting_path(path: Path, folder: Path) -> str:
 
 
 def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None) -> None:
-    click.echo(_("已装好钩子：有个人信息的提交和推送会被拦下"))
+    say(_("已装好钩子：有个人信息的提交和推送会被拦下"))
     if answers is None:
-        click.echo(
-            _("这是演示县，数据全部是虚构的。看网站：cunwu serve --root {folder}").format(folder=folder)
-        )
+        say(_("这是演示县，数据全部是虚构的。看网站：cunwu serve --root {folder}").format(folder=folder))
         return
-    click.echo(_("不公开的名单在另一个仓库：{private}").format(private=private))
-    click.echo(_("审核人由管理员批准：在全县的填报台上发邀请，或者 cunwu admit 申请码"))
-    click.echo(_("接下来："))
+    say(_("不公开的名单在另一个仓库：{private}").format(private=private))
+    say(_("审核人由管理员批准：在全县的填报台上发邀请，或者 cunwu admit 申请码"))
+    say(_("接下来："))
     if answers.villages:
         first = _("  1. 看一看网站：cunwu serve --root {folder}")
     else:
         first = _("  1. 建村：cunwu new-village --villages 名单.xlsx --root {folder}")
-    click.echo(first.format(folder=folder))
-    click.echo(_("  2. 写谁负责哪些村：{file}").format(file=folder / "site_config" / "people.yaml"))
-    click.echo(
-        _("  3. 送到服务器，自动检查、生成、发布：cunwu sync 仓库地址 --root {folder}").format(folder=folder)
-    )
+    say(first.format(folder=folder))
+    say(_("  2. 写谁负责哪些村：{file}").format(file=folder / "site_config" / "people.yaml"))
+    say(_("  3. 送到服务器，自动检查、生成、发布：cunwu sync 仓库地址 --root {folder}").format(folder=folder))

@@ -13,6 +13,7 @@ from typing import Any
 import click
 
 from generator._internal.commands.common_options import root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.messages import N_, _
 from generator._internal.model.item import DisclosureItem
@@ -27,15 +28,15 @@ def items(root: Path, form: str) -> None:
     all_items = (*config.catalogue.latest(), config.catalogue.register)
     entries = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
     if form == "json":
-        click.echo(json.dumps(entries, ensure_ascii=False, indent=1))
+        say(json.dumps(entries, ensure_ascii=False, indent=1))
         return
     for entry in entries:
         rows = "、".join(map(str, entry["institutions"]))
         extra = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
         if entry["name"] == config.catalogue.register.name:
             extra += _("；登记簿，不计入项数")
-        click.echo(f"{entry['name']}  {entry['title']}（{entry['category']}，{entry['cadence']}{extra}）")
-    click.echo(_("共 {count} 项").format(count=len(config.catalogue.latest())))
+        say(f"{entry['name']}  {entry['title']}（{entry['category']}，{entry['cadence']}{extra}）")
+    say(_("共 {count} 项").format(count=len(config.catalogue.latest())))
 
 
 # This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.

@@ -10,6 +10,7 @@ import click
 
 from generator._internal.commands.arguments import resolve_township
 from generator._internal.commands.common_options import root_option
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import CountyConfig, load_config
 from generator._internal.git.init_repository import commit_new_files
 from generator._internal.messages import N_, _
@@ -76,17 +77,17 @@ def new_village(
     paths = _write(plan, config, county, first_month.date() if first_month else None)
     if village_list is None:
         path = paths[0].parent
-        click.echo(_("已新建 {path}，请补上联系电话，再用 cunwu new 建表").format(path=path))
+        say(_("已新建 {path}，请补上联系电话，再用 cunwu new 建表").format(path=path))
     else:
         text = _("新建了 {townships} 个乡镇、{villages} 个村（社区）")
-        click.echo(text.format(townships=len(plan.townships), villages=len(plan.villages)))
+        say(text.format(townships=len(plan.townships), villages=len(plan.villages)))
     for note in plan.notes:
-        click.echo(note)
+        say(note)
     # Scripts commit a single village themselves, and git fails where nothing is left to commit.
     if paths and (village_list is not None if commits is None else commits):
         _commit(root, paths, name or _(" {count} 个村（社区）").format(count=len(plan.villages)))
     elif paths:
-        click.echo(_("还没有提交：请 git add、git commit；在填报台交这个村的第一张表时，也会提交"))
+        say(_("还没有提交：请 git add、git commit；在填报台交这个村的第一张表时，也会提交"))
 
 
 def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillagePlan:
@@ -130,4 +131,4 @@ def _commit(root: Path, paths: list[Path], what: str) -> None:
         text = _("文件写好了，但没有提交。请自己 git add、git commit。{problem}")
         raise SetupError(text.format(problem=error.problem)) from None
     if commit:
-        click.echo(_("已提交（{commit}）").format(commit=commit[:7]))
+        say(_("已提交（{commit}）").format(commit=commit[:7]))

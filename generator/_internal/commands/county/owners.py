@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import output_option, root_option, write_report
+from generator._internal.commands.terminal import warn
 from generator._internal.config.code_owners import FORMS, code_owners
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import LOCK
@@ -40,7 +41,5 @@ def owners(form: str | None, root: Path, output: Path | None) -> None:
     listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:
-        click.echo(
-            _("名单里的这些地方在 content 里没有：{places}").format(places="、".join(unknown)), err=True
-        )
+        warn(_("名单里的这些地方在 content 里没有：{places}").format(places="、".join(unknown)))
         raise SystemExit(1)

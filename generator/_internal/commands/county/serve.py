@@ -14,6 +14,7 @@ from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.settings import load_settings
 from generator._internal.messages import N_, _
@@ -38,7 +39,7 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
     def preview() -> BuiltCounty:
         county = build_preview(root, as_of=as_of)
         for warning in county.warnings:
-            click.echo(warning, err=True)
+            warn(warning)
         return county
 
     def rebuild() -> None:
@@ -46,11 +47,11 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
         try:
             preview()
         except SetupError as error:
-            click.echo(_("设置有误：{problem}").format(problem=error), err=True)
+            warn(_("设置有误：{problem}").format(problem=error))
 
     sources = preview().sources
-    click.echo(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
-    with serving_audit_site(paths.audit, click.echo) if load_settings(root).is_demo else nullcontext():
+    say(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
+    with serving_audit_site(paths.audit, say) if load_settings(root).is_demo else nullcontext():
         serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 
 
@@ -71,7 +72,7 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
     print_report(report, time.monotonic() - started)
     settings = load_settings(root)
     if settings.lacks_lists:
-        click.echo(_("这里没有名单的仓库，不查名单，网页上也不显示"), err=True)
+        warn(_("这里没有名单的仓库，不查名单，网页上也不显示"))
     sources = (settings.content, settings.private_content, *(root / name for name in SET_UP_PATHS))
     return BuiltCounty(
         paths.site,

@@ -13,6 +13,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import county_here, effective_date
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.importer.write.shorten_records import shorten_county
@@ -70,35 +71,35 @@ def upgrade(
         return
     plan = plan_upgrade(folder, engine_version(), requirement, carries=carries)
     for line in _lines(plan, shows_diff=shows_diff):
-        click.echo(line)
+        say(line)
     if not is_pinned(plan.new.requirement):
-        click.echo(unpinned())
+        say(unpinned())
     elif (
         plan.old != plan.new and plan.old.requirement == plan.new.requirement and not (carries or requirement)
     ):
-        click.echo(_("流水线装的还是原来的程序。换成现在这一个：cunwu upgrade --carry --apply"))
+        say(_("流水线装的还是原来的程序。换成现在这一个：cunwu upgrade --carry --apply"))
     try:
         config = upgraded_config(folder, plan)
         records, problem = plan_records(config, effective_date(None, config.settings.as_of)), None
         if for_editor := tuple(editor_steps(config)):
-            click.echo(_("更新 .vscode/ 里给编辑器的提示（{count} 个文件）").format(count=len(for_editor)))
+            say(_("更新 .vscode/ 里给编辑器的提示（{count} 个文件）").format(count=len(for_editor)))
             plan = replace(plan, steps=(*plan.steps, *for_editor))
     except SetupError as error:
         records, problem = RecordsUpgrade(), error
-        click.echo(_("新程序不接受这一处设置，改好以前网站不会更新：{problem}").format(problem=error))
+        say(_("新程序不接受这一处设置，改好以前网站不会更新：{problem}").format(problem=error))
     for line in _record_lines(records):
-        click.echo(line)
+        say(line)
     plan = replace(plan, steps=(*plan.steps, *records.steps))
     if not plan.is_needed:
         if problem is None and not (records.errors or records.reread or records.doubts):
-            click.echo(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
+            say(_("已经是 {engine} 版，没有要改的").format(engine=plan.new.engine))
         return
     if not applies:
-        click.echo(_("现在什么也没有改；加上 --apply 才改"))
+        say(_("现在什么也没有改；加上 --apply 才改"))
         return
     apply_upgrade(folder, plan)
     changed_count = sum(1 for step in plan.steps if step.is_taken)
-    click.echo(
+    say(
         _(
             "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit"
         ).format(old=plan.old.engine, new=plan.new.engine, count=changed_count)
@@ -139,7 +140,7 @@ def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
         message = _("清空了 {count} 个文件里算得出的格子。请运行 cunwu check，再 git commit")
     else:
         message = _("有 {count} 个文件写着算得出的结余、合计。现在什么也没有改；加上 --apply 才改")
-    click.echo(message.format(count=len(shortened)))
+    say(message.format(count=len(shortened)))
 
 
 def unpinned() -> str:

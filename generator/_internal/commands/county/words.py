@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import output_option, root_option, write_report
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 
 
@@ -25,15 +26,15 @@ def words(language: str, missing: bool, root: Path, output: Path | None) -> None
         for message in state.missing:
             write_report(f"{message}\n", None)
         for message in state.unknown:
-            click.echo(_("原文里没有这一条，可以删去：{message}").format(message=message), err=True)
-        click.echo(_summary(language, state.known, len(state.missing)), err=True)
+            warn(_("原文里没有这一条，可以删去：{message}").format(message=message))
+        warn(_summary(language, state.known, len(state.missing)))
         raise SystemExit(1 if state.missing else 0)
     target = output or root / state.path
     if output is None:
         target.parent.mkdir(parents=True, exist_ok=True)
     write_report(po_text(state), target)
-    click.echo(_("已写到 {file}").format(file=target))
-    click.echo(_summary(language, state.known, len(state.missing)))
+    say(_("已写到 {file}").format(file=target))
+    say(_summary(language, state.known, len(state.missing)))
 
 
 def _summary(language: str, translated: int, missing: int) -> str:

@@ -17,6 +17,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.messages import N_, _
@@ -110,11 +111,11 @@ def scan(
     if base == top_folder and not (staged or pushed or message):
         reported.extend(allowlist.unused())
     if form == "json":
-        click.echo(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
+        say(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
         for line in report_lines(reported):
-            click.echo(line)
-        click.echo(summary_line(reported, tally))
+            say(line)
+        say(summary_line(reported, tally))
     if has_errors(reported):
         raise SystemExit(1)
 
@@ -157,7 +158,7 @@ def _without_erased(top_folder: Path, pushed: str) -> str:
     if findings:
         from generator._internal.reports.finding_text import line_with_file
 
-        click.echo("\n".join(map(line_with_file, findings)), err=True)
+        warn("\n".join(map(line_with_file, findings)))
         raise SystemExit(1)
     return new_commits
 

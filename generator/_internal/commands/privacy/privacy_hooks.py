@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import county_around
+from generator._internal.commands.terminal import say
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
 from generator._internal.git.hooks.install_hooks import InstalledHook, install_hooks
 from generator._internal.messages import N_, _
@@ -23,7 +24,7 @@ from generator._internal.messages import N_, _
 def install_hook(path: Path, server: bool, force: bool) -> None:
     """Install the hooks of the repository around ``path``, and report on any previous hooks."""
     for hook in install_hooks(path, is_server=server, force=force):
-        click.echo(hook_line(hook))
+        say(hook_line(hook))
     if not server and (root := county_around(path.resolve())) is not None:
         install_driver(path, *driver_commands(root))
 

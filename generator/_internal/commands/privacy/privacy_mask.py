@@ -8,6 +8,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import china_date, county_around
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.redact.mask_files import masked_file
@@ -29,11 +30,11 @@ def mask(files: tuple[Path, ...]) -> None:
         masked = masked_file(path.name, content, is_allowed)
         if masked is None:
             needs_manual_edit = True
-            click.echo(_("{file}：没法自动改写，请打开文件，把姓名改成「某某」").format(file=file), err=True)
+            warn(_("{file}：没法自动改写，请打开文件，把姓名改成「某某」").format(file=file))
         elif masked == content:
-            click.echo(_("{file}：没有发现要遮住的姓名").format(file=file))
+            say(_("{file}：没有发现要遮住的姓名").format(file=file))
         else:
             write_atomic(path, masked)
-            click.echo(_("{file}：已改写，请用 git diff 看一遍，再 git add").format(file=file))
+            say(_("{file}：已改写，请用 git diff 看一遍，再 git add").format(file=file))
     if needs_manual_edit:
         raise SystemExit(1)

@@ -12,7 +12,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.common_options import effective_date
+from generator._internal.commands.terminal import TERMINAL, say, warn
 from generator._internal.git.purge.find_value import SearchResult, find_values
 from generator._internal.git.purge.purge_history import (
     PurgeRefusedError,
@@ -107,9 +108,9 @@ def purge(
         matches = find_values(root, patterns, paths, embedded_texts)
         if matches.is_empty and not paths:
             _print_lines(_unread_lines(matches))
-            click.echo(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
+            say(_("仓库的历史、提交说明和 git 自己的文件里都没有找到，什么也没有改"))
             if remote is not None:
-                click.echo(_("填报台上还没有送到服务器的表没有查：刚交的，请过五分钟再运行一次"))
+                say(_("填报台上还没有送到服务器的表没有查：刚交的，请过五分钟再运行一次"))
             is_done = finish_here(root, patterns, TERMINAL) & confirm_purge(root, patterns, today, TERMINAL)
             # The same command once more must not call a purge done that the server has not published.
             if remote is not None and (records := list(list_records(root))):
@@ -132,20 +133,18 @@ def purge(
         changes_files = any(patterns.occur_in(path.read_bytes()) for path in present)
         outcome = purge_history(root, request, matches, embedded_texts, signer)
     except PurgeRefusedError as refusal:
-        click.echo(_("没有执行，什么也没有改：{problem}").format(problem=refusal), err=True)
+        warn(_("没有执行，什么也没有改：{problem}").format(problem=refusal))
         raise SystemExit(1) from None
     _print_lines(_outcome_lines(outcome, signer))
     is_done = finish_here(root, patterns, TERMINAL)
     if remote is not None:
         is_done &= push_purge(root, remote, outcome.record, TERMINAL) & has_no_old_site(root, TERMINAL)
     else:
-        click.echo(
-            _("还没有推送：服务器和网站上现在还有。管理员强制推送（暂时放开分支保护），所有远端都要推：")
-        )
+        say(_("还没有推送：服务器和网站上现在还有。管理员强制推送（暂时放开分支保护），所有远端都要推："))
         _print_lines(f"       {command}" for command in push_commands(root) or _PUSH)
     is_done &= confirm_purge(root, patterns, today, TERMINAL, before)
     if changes_files and county_beside(root) is not None:
-        click.echo(_("改了字的名单对不上原来的承诺，会被扣下。") + _(RENEW_COMMITMENT))
+        say(_("改了字的名单对不上原来的承诺，会被扣下。") + _(RENEW_COMMITMENT))
     _print_lines(_follow_up_lines())
     if not (outcome.is_clean and is_done):
         raise SystemExit(1)
@@ -218,7 +217,7 @@ def _purge_request(
 
 def _print_lines(lines: Iterator[str]) -> None:
     for line in lines:
-        click.echo(line)
+        say(line)
 
 
 def _found_lines(matches: SearchResult) -> Iterator[str]:

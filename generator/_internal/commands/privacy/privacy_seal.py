@@ -13,6 +13,7 @@ import click
 
 from generator._internal.commands.clerk.poster import clear_expired_posters
 from generator._internal.commands.common_options import as_of_option, county_here, day_of_lists, root_option
+from generator._internal.commands.terminal import say
 from generator._internal.messages import N_, _
 
 _SALT_BYTES = 32
@@ -30,12 +31,12 @@ def seal(root: Path) -> None:
     written = 0
     for committed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
         written += 1
-        click.echo(
+        say(
             _("{title}：{rows} 行 → {path}").format(
                 title=committed.title, rows=committed.rows, path=committed.path
             )
         )
-    click.echo(
+    say(
         _("写了 {count} 份承诺，请和名单一起提交（承诺放公开的库，名单和盐值留在不公开的目录）").format(
             count=written
         )
@@ -65,18 +66,18 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     removed = 0
     for expired in expire_lists(config, walk_county(config), day, keeps_files=dry_run):
         removed += 1
-        click.echo(
+        say(
             _("{title}：{rows} 行，公示到 {until} → {path}").format(
                 title=expired.title, rows=expired.rows, until=expired.shown_until, path=expired.path
             )
         )
     if not removed:
-        click.echo(_("没有期满的名单"))
+        say(_("没有期满的名单"))
         return
-    click.echo((_("会删去 {count} 份名单") if dry_run else _("删去了 {count} 份名单")).format(count=removed))
+    say((_("会删去 {count} 份名单") if dry_run else _("删去了 {count} 份名单")).format(count=removed))
     private = config.settings.private_content
     if private is not None and find_top(private) is not None:
-        click.echo(_("名单所在的目录有版本历史，旧版本里还有：请用 cunwu privacy purge --file 清除"))
+        say(_("名单所在的目录有版本历史，旧版本里还有：请用 cunwu privacy purge --file 清除"))
 
 
 @click.command(help=N_("从生成好的网站里拿掉正在公示的名单，再放进缓存或附件；下一次生成会补上"))
@@ -102,4 +103,4 @@ def withhold(site: Path, root: Path) -> None:
             if manifest.is_file():
                 manifest.touch()
         count += 1
-    click.echo(_("拿掉了 {count} 个列有个人的文件").format(count=count))
+    say(_("拿掉了 {count} 个列有个人的文件").format(count=count))

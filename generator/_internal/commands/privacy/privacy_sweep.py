@@ -6,7 +6,8 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL, root_option
+from generator._internal.commands.common_options import root_option
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.messages import N_
 from generator._internal.server.erasure.sweep import sweep_county
 

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.terminal import say, warn
 from generator._internal.git.remote.push_outcome import NOT_BACKED_UP
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import HaltError, SetupError
@@ -66,23 +67,23 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             is_new = choose_destination(repository, place)
             if is_new and had_backups:
                 lost = _("{place} 里原来的备份不在了，现在另起一份。要是磁盘没有挂上：删去这一份，挂上再备份")
-                click.echo(lost.format(place=without_password(place)), err=True)
+                warn(lost.format(place=without_password(place)))
             _print_destination(repository, place, is_new=is_new)
         if not backup_destination(repository):
             raise SetupError(_("还没有说备份到哪里。请加 --to 和另一块磁盘上的文件夹"))
         if not tip_of(repository):
             if (state.target / CURRENT).is_symlink():
                 raise SetupError(_("记录的仓库 {folder} 空了，或有损坏").format(folder=repository))
-            click.echo(_("仓库还是空的，没有要备份的"))
+            say(_("仓库还是空的，没有要备份的"))
             return
         if if_erased and read_outcome(repository).erasures == erasure_tag(state):
             return
         done = make_backup(state, home_folder, datetime.now(UTC))
     except SetupError as problem:
         if if_erased:
-            click.echo(NOT_BACKED_UP)
+            say(NOT_BACKED_UP)
         raise HaltError(_("没有备份好：{problem}").format(problem=problem)) from None
-    click.echo(
+    say(
         _(
             "已备份到 {place}：公开日志 {done.log_lines} 条，名单 {done.lists} 份"
             "（期满的 {done.expired} 份不备份），票据 {done.receipts} 张。"
@@ -90,20 +91,18 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         ).format(place=without_password(backup_destination(repository)), done=done, days=KEPT_DAYS)
     )
     if done.has_accounts:
-        click.echo(_("填报台的账号和审核人锁着的密钥也在里面；草稿和原件不备份"))
+        say(_("填报台的账号和审核人锁着的密钥也在里面；草稿和原件不备份"))
     if done.waiting:
-        click.echo(_("另有 {count} 份等待审核的名单").format(count=done.waiting))
+        say(_("另有 {count} 份等待审核的名单").format(count=done.waiting))
     if done.damaged:
         text = _(
             "下面 {count} 张票据图像损坏了，没有进这次的备份。cunwu check 说明是哪一行的："
             "请重新附上，或在 {days} 天内从以前的备份取回"
         )
-        click.echo(
-            "\n  ".join((text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)), err=True
-        )
-    click.echo(read_back_text(done.parts))
+        warn("\n  ".join((text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)))
+    say(read_back_text(done.parts))
     for diagnosis in former_readings(state):
-        click.echo(f"{diagnosis.message}。{diagnosis.advice}", err=True)
+        warn(f"{diagnosis.message}。{diagnosis.advice}")
 
 
 def back_up_as_owner(repository: Path, destination: str) -> None:
@@ -125,7 +124,7 @@ def _print_destination(repository: Path, destination: str, *, is_new: bool) -> N
         text = _("每夜备份到 {place}。请现在把密钥 {file} 抄到这台机器以外：没有它，备份打不开")
     else:
         text = _("每夜备份到 {place}，那里已经有备份。这是新换的服务器的话，请先运行 cunwu restore")
-    click.echo(text.format(place=without_password(destination), file=backup_key(repository)))
+    say(text.format(place=without_password(destination), file=backup_key(repository)))
 
 
 def full_destination(destination: str) -> str:

@@ -12,7 +12,6 @@ from generator._internal.builder.build_report import BuildReport
 from generator._internal.builder.config_cache import load_county
 from generator._internal.builder.workers.executors import ProcessPool
 from generator._internal.commands.common_options import (
-    TERMINAL,
     effective_date,
     root_option,
     write_report_parts,
@@ -20,6 +19,7 @@ from generator._internal.commands.common_options import (
 from generator._internal.commands.county.build import build_and_report, build_quietly
 from generator._internal.commands.server.publish import publish_and_report
 from generator._internal.commands.server.publish_common import publish_options
+from generator._internal.commands.terminal import TERMINAL, say
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.model.finding import HaltError
 from generator._internal.model.frozen import frozen
@@ -55,7 +55,7 @@ def deploy(target: Path, root: Path) -> None:
         is_scheduled="schedule" in (given.get("GITHUB_EVENT_NAME"), given.get("CI_PIPELINE_SOURCE")),
     )
     result = deploy_county(job, JobVerbs(job), TERMINAL)
-    click.echo(result.outcome.line)
+    say(result.outcome.line)
     raise SystemExit(result.exit_code)
 
 

@@ -14,6 +14,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import county_here
+from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.queries import stored_setting
@@ -81,11 +82,11 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
                 for reading in readings
             ],
         }
-        click.echo(json.dumps(report, ensure_ascii=False, indent=1))
+        say(json.dumps(report, ensure_ascii=False, indent=1))
     else:
         for reading in readings:
             line = "。".join(text for text in (reading.message, reading.advice) if text)
-            click.echo(f"{_(_HEALTH_LABELS[reading.state])}  {line}")
+            say(f"{_(_HEALTH_LABELS[reading.state])}  {line}")
     if not is_good:
         raise SystemExit(1)
 

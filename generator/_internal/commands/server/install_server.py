@@ -10,7 +10,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL, china_now
+from generator._internal.commands.common_options import china_now
 from generator._internal.commands.privacy.privacy_hooks import hook_line
 from generator._internal.commands.server.backup import back_up_as_owner
 from generator._internal.commands.server.desk_options import (
@@ -18,6 +18,7 @@ from generator._internal.commands.server.desk_options import (
     desk_options,
     plan_desk,
 )
+from generator._internal.commands.terminal import TERMINAL, say
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.hosting.install_desk import install_own_desk, install_separate_desk
 from generator._internal.git.hooks.hook_templates import NIGHT
@@ -181,16 +182,16 @@ def install_server(
         }
         settings["ownlog"] = "true" if own_log else "false"
         for line in _install(repository, settings, force=force):
-            click.echo(line)
+            say(line)
     if site:
-        click.echo(install_site(site, target, has_systemd=has_systemd))
+        say(install_site(site, target, has_systemd=has_systemd))
     path = None
     if is_for_another and not no_night:
         path = job.install(Path("/etc"), datetime.now().astimezone(), has_systemd=has_systemd)
-        click.echo(_("每天北京时间 4:17 由 {user} 发布一次：{path}").format(user=name, path=path))
+        say(_("每天北京时间 4:17 由 {user} 发布一次：{path}").format(user=name, path=path))
     elif not name and not no_night:
         line = job.cron_line(datetime.now().astimezone(), with_user=False)
-        click.echo(_("每天还要发布一次，请写进这个用户的 crontab：{line}").format(line=line))
+        say(_("每天还要发布一次，请写进这个用户的 crontab：{line}").format(line=line))
     if is_for_another:
         # Recorded so that ``cunwu doctor`` notices if the job's file disappears.
         run_as(find_user(name), command(repository, "config", "cunwu.schedule", str(path or "")))

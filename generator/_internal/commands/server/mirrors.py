@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_
 from generator._internal.server.copy_release import MirrorTargets, copy_release

@@ -26,6 +26,7 @@ from generator._internal.commands.server.publish_common import (
     push_option,
     sign_option,
 )
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
@@ -151,12 +152,12 @@ def publish_and_report(
         _print_unchanged(result, target)
     elif is_staged:
         # The target began empty, so it tells nothing of what changes on the code host.
-        click.echo(_("网站已经备好（日志第 {number} 条），随后由平台上线").format(number=result.number))
+        say(_("网站已经备好（日志第 {number} 条），随后由平台上线").format(number=result.number))
         print_publication(replace(result, change=replace(result.change, villages=())), options.tsa_url)
     else:
         _print_published(result, time.monotonic() - started, options.tsa_url, target)
     for line in notice_lines(result.notice, target):
-        click.echo(line, err=True)
+        warn(line)
     return result
 
 
@@ -179,11 +180,11 @@ def _print_unchanged(result: UnchangedSite, target: Path) -> None:
         )
     else:
         message = _("没有变化，网站保持原样（日志第 {number} 条），没有记新的一条")
-    click.echo(message.format(number=result.number, target=target))
+    say(message.format(number=result.number, target=target))
 
 
 def _print_published(result: PublishResult, seconds: float, authority: str, target: Path) -> None:
-    click.echo(
+    say(
         _(
             "已发布（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，删去 {removed} 个，"
             "{same} 个没有变化，用时 {seconds:.1f} 秒"
@@ -197,7 +198,7 @@ def _print_published(result: PublishResult, seconds: float, authority: str, targ
         )
     )
     print_publication(result, authority)
-    click.echo(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
+    say(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
 
 
 def _copy_to_branch(
@@ -207,9 +208,9 @@ def _copy_to_branch(
     message = _("第 {number} 次公开").format(number=result.number)
     copy = put_on_branch(root, result.folder, branch, remote, message, forgets=forgets)
     summary = _("分支 {branch}：提交 {commit}，{count} 个文件有变动")
-    click.echo(summary.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
+    say(summary.format(branch=branch, commit=copy.commit[:7], count=copy.changed))
     for line in exceeded_limits(result.folder):
-        click.echo(line, err=True)
+        warn(line)
 
 
 def _require_branch_options(config: CountyConfig, branch: str, remote: str, *, forgets: bool) -> None:

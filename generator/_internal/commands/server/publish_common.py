@@ -12,6 +12,7 @@ import click
 
 from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.commands.common_options import day_of_lists, effective_date
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.proved_authors import known_pushes
 from generator._internal.git.purge.purge_record import ALLOWED
@@ -89,7 +90,7 @@ def publish_options(
 
 def say_waiting(_process: str) -> None:
     """Say that another publication holds the lock."""
-    click.echo(_("另一次发布正在进行，等它结束"), err=True)
+    warn(_("另一次发布正在进行，等它结束"))
 
 
 def print_publication(done: PublishResult, tsa_url: str = "") -> None:
@@ -102,30 +103,27 @@ def print_publication(done: PublishResult, tsa_url: str = "") -> None:
             if len(names) <= _MAX_VILLAGES_LISTED
             else _("有变动的网站 {count} 个：{names} 等")
         )
-        click.echo(message.format(count=len(names), names=listed))
+        say(message.format(count=len(names), names=listed))
     if done.is_early:
-        click.echo(
-            _("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"), err=True
-        )
-    click.echo(_("日志校验值 {head}").format(head=done.entry.digest))
+        warn(_("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"))
+    say(_("日志校验值 {head}").format(head=done.entry.digest))
     if done.signer:
-        click.echo(_("已签名：{signer}").format(signer=done.signer))
+        say(_("已签名：{signer}").format(signer=done.signer))
     if done.timestamp_error:
-        click.echo(_("没有盖上时间戳：{problem}").format(problem=done.timestamp_error), err=True)
+        warn(_("没有盖上时间戳：{problem}").format(problem=done.timestamp_error))
     elif tsa_url:
-        click.echo(_("已盖时间戳"))
+        say(_("已盖时间戳"))
 
 
 def push_log(root: Path, number: int) -> None:
     """Commit line ``number`` of the log and push it; exit 1 where the push fails."""
-    if commit_log(root, number, click.echo):
-        click.echo(_("公开日志已经登记到仓库"))
+    if commit_log(root, number, say):
+        say(_("公开日志已经登记到仓库"))
         return
-    click.echo(
+    warn(
         _(
             "网站已经换好，公开日志已提交，但没有推送出去：请在 {folder} 里运行 git pull --rebase 和 git push"
-        ).format(folder=root),
-        err=True,
+        ).format(folder=root)
     )
     raise SystemExit(1)
 
@@ -136,13 +134,11 @@ def print_refusal(refusal: ReleaseProblems) -> None:
     from generator._internal.reports.finding_text import line_with_file
 
     findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
-    click.echo(_("没有发布，原来的网站保持不动："), err=True)
+    warn(_("没有发布，原来的网站保持不动："))
     for finding in findings[:_MAX_FINDINGS_LISTED]:
-        click.echo(f"  {line_with_file(finding)}", err=True)
+        warn(f"  {line_with_file(finding)}")
     if len(findings) > _MAX_FINDINGS_LISTED:
-        click.echo(
-            "  " + _("还有 {count} 处没有列出").format(count=len(findings) - _MAX_FINDINGS_LISTED), err=True
-        )
+        warn("  " + _("还有 {count} 处没有列出").format(count=len(findings) - _MAX_FINDINGS_LISTED))
 
 
 def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:

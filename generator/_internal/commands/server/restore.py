@@ -6,13 +6,14 @@ from pathlib import Path
 
 import click
 
-from generator._internal.commands.common_options import TERMINAL, effective_date
+from generator._internal.commands.common_options import effective_date
 from generator._internal.commands.server.backup import (
     become_owner,
     full_destination,
     prepare_destination,
     repository_argument,
 )
+from generator._internal.commands.terminal import TERMINAL
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
 from generator._internal.programs.restic import Restic, local_folder

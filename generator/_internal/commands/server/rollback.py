@@ -21,6 +21,7 @@ from generator._internal.commands.server.publish_common import (
     push_option,
     sign_option,
 )
+from generator._internal.commands.terminal import say
 from generator._internal.messages import N_, _
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.programs.server_user import require_owner
@@ -70,7 +71,7 @@ def rollback(
         print_refusal(result)
         raise SystemExit(1)
     change = result.publication.change
-    click.echo(
+    say(
         _(
             "已退回到第 {back} 次公开的网站（日志第 {number} 条）：新增 {added} 个文件，改动 {changed} 个，"
             "删去 {removed} 个，{same} 个没有变化，用时 {seconds:.2f} 秒"
@@ -85,13 +86,13 @@ def rollback(
         )
     )
     if result.withdrawal.lists:
-        click.echo(
+        say(
             _("公示期已满的名单 {count} 份没有照原样放回去，换成了期满以后的样子：{villages}").format(
                 count=result.withdrawal.lists, villages="、".join(result.withdrawal.villages)
             )
         )
     print_publication(result.publication)
-    click.echo(
+    say(
         _(
             "仓库里的记录没有变。退回针对的村（或设置）有改动以前，别的村推送、每天的定时发布都不动它；"
             "要改回记录，请用 git revert；要放回最新的网站，运行 cunwu publish {target}"
@@ -100,5 +101,5 @@ def rollback(
     if pushes:
         push_log(root, result.publication.entry.number)
     else:
-        click.echo(_("{log} 请提交到仓库（加 --push 就自动提交、推送）").format(log=LOG))
+        say(_("{log} 请提交到仓库（加 --push 就自动提交、推送）").format(log=LOG))
     copy_to_mirrors(result.publication.folder, mirrors, config)

@@ -14,6 +14,7 @@ from generator._internal.commands.server.desk_options import (
     desk_host,
     desk_options,
 )
+from generator._internal.commands.terminal import warn
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import N_, _
 from generator._internal.programs.server_version import installed_version, version_in
@@ -105,4 +106,4 @@ def server_config(
     )
     write_report(caddy_config(options) if server == "caddy" else nginx_config(options, not part), output)
     if audit is not None and certificate is None and server == "nginx":
-        click.echo(_("没有证书：审计页的密码会明文传输，只可在内网使用"), err=True)
+        warn(_("没有证书：审计页的密码会明文传输，只可在内网使用"))
