@@ -4,7 +4,7 @@
   "use strict";
   var bill = document.querySelector(".entries"), table = bill.querySelector("table"), body = table.tBodies[0];
   var finer = bill.querySelector(".finer"), filed = Array.from(body.rows), ALL = "tr", only = ALL;
-  var count = make("p", "", bill, "sub"), choices = make("p", "", finer);
+  var count = finer.nextElementSibling, choices = make("p", "", finer);
   var bySize = toggle(_("从大到小")), asTable = toggle(_("看整张表"));
 
   function _(message, facts) { // what the page's language says instead
@@ -122,8 +122,6 @@
   filed.forEach(function (row, place) { row.dataset.r = place + 1; }); // search and paper go by its place in the file
   each("[data-periods]", periods);
   finer.addEventListener("click", draw);
-  count.setAttribute("role", "status");
-  table.before(count);
   window.addEventListener("hashchange", arrive);
   document.addEventListener("click", function (event) { // the same link again changes no address
     if ((event.target.closest("a") || {}).href === location.href && !event.defaultPrevented) arrive();
