@@ -52,7 +52,7 @@ venv_state() {
 }
 
 lock_state() { # kind
-    cat "requirements/$1.lock" pyproject.toml | cksum
+    cat "requirements/$1.lock" pyproject.toml setup.py | cksum
 }
 
 venv_is_good() {

@@ -259,7 +259,7 @@ def test_a_word_that_never_matched_draws_one_reminder(tmp_path: Path):
 def test_a_clone_without_the_lists_pins_another_engine(tmp_path: Path):
     root = unpack_county("88cd3edd", tmp_path).root
     shutil.rmtree(tmp_path / "county-private")
-    requirement = f"cunwu==0.2.0 --hash=sha256:{'a' * 64}"
+    requirement = f"cunwu==0.4.0 --hash=sha256:{'a' * 64}"
 
     done = cunwu("upgrade", "--engine", requirement, "--apply", root)
 

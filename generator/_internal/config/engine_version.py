@@ -1,6 +1,6 @@
 """Reads and compares the version of this program and the one that a repository was made for.
 
-setup.py gives a wheel the release and its commit as version: ``0.2.0+20270105t083000.g1a2b3c4d5e``.
+setup.py gives a wheel the release and its commit as version: ``0.4.0+20270105t083000.g1a2b3c4d5e``.
 """
 
 from __future__ import annotations
