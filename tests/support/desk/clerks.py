@@ -32,6 +32,7 @@ INCOME = "002,2026-10-05,记-001,收鱼塘承包费,村集体,银行,发包收�
 EXPENSE = "003,2026-10-09,记-002,修水渠,村集体,银行,维修养护,,1200.00,614703.18,"
 TITLE = "青石村2026年10月财务收支公开表"
 TARGET = "content/qingxi/qingshi/finance/2026-10.csv"
+_MARKUP = re.compile(r"(?:(?<!\s)\s*\n +)?(<(?!/?textarea)[^>]+>)(?:\s*\n +)?")
 _ITEMS = ("finance", "subsidy", "assets", "notice", "election", "roster", "village_rules")
 
 
@@ -98,6 +99,11 @@ def _commit(root: Path) -> None:
     git(root, "commit", "--quiet", "--message=开始")
 
 
+def _unindented(match: re.Match[str]) -> str:
+    """Return a tag on one line, without the template's indentation around it."""
+    return re.sub(r'("[^"]*")|\s+(?=>)|(\s+)', lambda part: part[1] or " " * bool(part[2]), match[1])
+
+
 class Page:
     """What came back: its status, where it leads, and what a reader sees of it."""
 
@@ -106,7 +112,7 @@ class Page:
         self.onward: str = answer.headers.get("Location", "")
         self.headers = answer.headers
         self.content: bytes = answer.data
-        self.html: str = answer.data.decode("utf-8", "replace")
+        self.html: str = _MARKUP.sub(_unindented, answer.data.decode("utf-8", "replace"))
 
     @property
     def text(self) -> str:
