@@ -8,9 +8,10 @@ import gc
 import io
 import os
 import sys
-from collections.abc import Callable
-from functools import cache, wraps
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from importlib import import_module
+from itertools import pairwise, takewhile
 from pathlib import Path
 from typing import Any
 
@@ -27,10 +28,11 @@ if _STANDBY and sys.argv[1:] != ["--stand-by"]:
 try:
     import click
 
-    from generator._internal.commands.click_messages import translate_click, translate_usage
     from generator._internal.commands.terminal import say, warn
-    from generator._internal.messages import N_, _, use_language
-    from generator._internal.messages.languages import SOURCE, Language
+    from generator._internal.commands.click_messages import translate_click, translated_command
+    from generator._internal.messages import N_, _, for_user, in_user_language
+    from generator._internal.messages.languages import ASKED, SOURCE
+    from generator._internal.messages.translate import user_reads
     from generator._internal.model.finding import SetupError
     from generator._internal.system.disk_errors import disk_problem, problem_text
 except Exception:
@@ -131,9 +133,6 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
 }
 _VERBS = {verb: entry for group in _VERBS_BY_USER.values() for verb, entry in group.items()}
 VERBS = {verb: purpose for verb, (_module, purpose) in _VERBS.items()}
-# Only verbs that write no files follow CUNWU_LANG: files are always in the county's language.
-_TRANSLATED_COMMANDS = frozenset({"check", "items", "verify", "words"})
-ASKED = "CUNWU_LANG"
 _GC_THRESHOLD = 50_000
 _HELP = N_("村务公开：检查记录，生成网站")
 # What a shell reports for a program that SIGINT or SIGPIPE ended.
@@ -150,16 +149,13 @@ class LazyGroup(click.Group):
         if cmd_name not in VERBS:
             return None
         module, purpose = _VERBS[cmd_name]
-        command = _load_command(module, is_translated=cmd_name in _TRANSLATED_COMMANDS)
-        command.help = _(purpose)
+        loaded = import_module(f"generator._internal.commands.{module}")
+        command: click.Command = getattr(loaded, module.partition(".")[2])
+        command.help = purpose
         for member in (command, *getattr(command, "commands", {}).values()):
-            translate_usage(member)
             if all(parameter.name != "verbose" for parameter in member.params):
-                _verbose_option(member)
-        for parameter in command.params:
-            if isinstance(parameter, click.Option) and parameter.help:
-                parameter.help = _(parameter.help)
-        return command
+                _language_option(_verbose_option(member))
+        return translated_command(command)
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -177,6 +173,9 @@ class LazyGroup(click.Group):
         """Run the verb; click would end each of these failures with 1, as if the verb had finished."""
         try:
             return super().invoke(ctx)
+        except click.ClickException as error:
+            vars(error)["message"] = for_user(error.message)
+            raise
         except (KeyboardInterrupt, click.Abort):
             warn("\n" + _("中断了，没有做完"))
             raise SystemExit(_INTERRUPTED) from None
@@ -189,18 +188,10 @@ class LazyGroup(click.Group):
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         for users, group in _VERBS_BY_USER.items():
-            with formatter.section(_(users)):
+            with in_user_language(), formatter.section(_(users)):
                 for verb, (_module, purpose) in group.items():
                     # Not write_dl: it breaks lines at blanks, which here are those inside the examples.
                     formatter.write(f"  {verb:<16}{_(purpose)}\n")
-
-
-class _SharedOption(click.Option):
-    """An option that is made before the language is known, so its help is translated when it is shown."""
-
-    def get_help_record(self, ctx: click.Context) -> tuple[str, str] | None:
-        record = super().get_help_record(ctx)
-        return record and (record[0], _(record[1]))
 
 
 def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bool) -> None:
@@ -210,10 +201,12 @@ def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bo
         log_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
 
 
-# It may stand before or after the verb.
+# These two may stand before or after the verb. ``_asked_language`` reads the first, ahead of click.
+_language_option = click.option(
+    "--lang", metavar="en", expose_value=False, help="For English, add --lang en or set CUNWU_LANG=en"
+)
 _verbose_option = click.option(
     "--verbose",
-    cls=_SharedOption,
     is_flag=True,
     expose_value=False,
     callback=_switch_verbose,
@@ -230,25 +223,6 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
         context.exit()
 
 
-@cache  # a callback that is wrapped on every run ends by exhausting the stack
-def _load_command(module: str, *, is_translated: bool) -> click.Command:
-    command: click.Command = getattr(
-        import_module(f"generator._internal.commands.{module}"), module.partition(".")[2]
-    )
-    if not is_translated and command.callback is not None:
-        command.callback = _in_source_language(command.callback)
-    return command
-
-
-def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
-    @wraps(callback)
-    def run(*arguments: Any, **keywords: Any) -> Any:
-        with use_language(None):
-            return callback(*arguments, **keywords)
-
-    return run
-
-
 @click.group(
     cls=LazyGroup,
     help=_HELP,
@@ -256,7 +230,6 @@ def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
 )
 @click.option(
     "--version",
-    cls=_SharedOption,
     is_flag=True,
     is_eager=True,
     expose_value=False,
@@ -264,6 +237,7 @@ def _in_source_language(callback: Callable[..., Any]) -> Callable[..., Any]:
     help=N_("显示版本"),
 )
 @_verbose_option
+@_language_option
 def verbs() -> None:
     """Hold the verbs together."""
 
@@ -282,21 +256,20 @@ def _run_verb() -> None:
     # Skip garbage collection at exit: the system frees all memory at once.
     atexit.register(gc.freeze)
     _write_on_any_console()
-    try:
-        with use_language(_language_from_environment()):
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(_asked_language(sys.argv[1:]))
             translate_click()
-            translate_usage(verbs)
-            verbs.help = _(_HELP)
-            verbs()
-    except SetupError as error:
-        warn(problem_text(error))
-        raise SystemExit(3) from None
-    except OSError as error:
-        message = disk_problem(error)
-        if message is None:
-            raise
-        warn(message)
-        raise SystemExit(3) from None
+            translated_command(verbs)()
+        except SetupError as error:
+            warn(problem_text(error) or "")
+            raise SystemExit(3) from None
+        except OSError as error:
+            message = disk_problem(error)
+            if message is None:
+                raise
+            warn(message)
+            raise SystemExit(3) from None
 
 
 def _write_on_any_console() -> None:
@@ -319,15 +292,23 @@ def _numbered(error: UnicodeError) -> tuple[str, int]:
     return json.dumps(error.object[error.start : error.end])[1:-1], error.end
 
 
-def _language_from_environment() -> Language | None:
-    """Return the language that CUNWU_LANG names; the system's locale does not count."""
-    code = os.environ.get(ASKED, "")
-    if code in ("", SOURCE):
-        return None
-    from generator._internal.commands.common_options import county_here
-    from generator._internal.config.translations import load_language
+@contextmanager
+def _asked_language(words: list[str]) -> Iterator[None]:
+    """Within the block, print in the language of --lang or CUNWU_LANG; so do the hooks that git runs."""
+    code = former = os.environ.get(ASKED, "")
+    for word, following in pairwise([*takewhile("--".__ne__, words), ""]):
+        if word.partition("=")[0] == "--lang":
+            code = word.partition("=")[2] or following
+    with ExitStack() as stack:
+        if code != former:
+            os.environ[ASKED] = code
+            stack.callback(os.environ.update, {ASKED: former})
+        if code not in ("", "zh", "zh-CN", SOURCE):
+            from generator._internal.commands.common_options import county_here
+            from generator._internal.config.translations import load_user_language
 
-    return load_language(county_here().resolve(), code)
+            stack.enter_context(user_reads(load_user_language(county_here().resolve(), code)))
+        yield
 
 
 if __name__ == "__main__":

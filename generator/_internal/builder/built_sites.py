@@ -11,6 +11,7 @@ from dataclasses import field, replace
 from datetime import date
 from typing import Any
 
+from generator._internal.builder.config_cache import pickled_values, unpickled_values
 from generator._internal.builder.write_output import FileStat
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
@@ -101,7 +102,7 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until)]
-    errors, reminders = (list(map(finding_as_dict, found)) for found in (site.errors, site.reminders))
+    errors, reminders = (list(map(_finding_fields, found)) for found in (site.errors, site.reminders))
     rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records, site.first_line)
     fields = [
         site.source_digest,
@@ -125,5 +126,14 @@ def _decode(value: bytes) -> BuiltSite:
     return replace(site, errors=_findings(site.errors), reminders=_findings(site.reminders))
 
 
+def _finding_fields(finding: Finding) -> dict[str, object]:
+    """Return a finding with the templates of its texts: the next build may print it in another language."""
+    texts = pickled_values({"message": finding.message, "hint": finding.hint})
+    return {**finding_as_dict(finding), "lazy": texts.decode("latin-1")}
+
+
 def _findings(dicts: Sequence[Any]) -> list[Finding]:
+    for fields in dicts:
+        if "lazy" in fields:
+            fields.update(unpickled_values(fields["lazy"].encode("latin-1")) or {})
     return list(map(finding_from_dict, dicts))

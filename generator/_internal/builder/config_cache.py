@@ -21,6 +21,7 @@ from generator._internal.builder.digests import DEEPEST, ENGINE, config_digest, 
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits, printable
 from generator._internal.config.engine_version import engine_version
 from generator._internal.messages import _
+from generator._internal.messages.translate import LazyText, lazy_messages
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import SET_UP_PATHS
 from generator._internal.model.village import Contact, Village
@@ -78,7 +79,8 @@ def cached_config(root: Path, cache: CacheDatabase, before: int) -> LoadedConfig
     key = _config_key(root, before)
     loaded = _config_in(cache, key)
     if loaded is None:
-        loaded = read_config(root)
+        with lazy_messages():  # a user of another language may read its warnings
+            loaded = read_config(root)
         # A missing private content folder may be there next time, and a file may have changed while it was
         # read.
         if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before):
@@ -90,7 +92,8 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
     """Return the county's villages; ``key`` is the ``layout_digest``."""
     county = _load(cache, _VILLAGES, key, County)
     if county is None:
-        county = walk_county(loaded.config)
+        with lazy_messages():
+            county = walk_county(loaded.config)
         # ``stand_ins`` come from the git history, which the key does not cover.
         if key and not county.stand_ins:
             _store(cache, _VILLAGES, key, county)
@@ -199,7 +202,7 @@ class _ValuesUnpickler(pickle.Unpickler):
         if isinstance(found, type):
             is_ours = module.startswith("generator.")
             if found in _VALUE_TYPES or (
-                is_ours and (is_dataclass(found) or issubclass(found, Enum | tuple))
+                is_ours and (is_dataclass(found) or issubclass(found, Enum | tuple | LazyText))
             ):
                 return found
         raise pickle.UnpicklingError(f"{module}.{name}")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain
@@ -109,8 +108,8 @@ class VillageBuilder:
         doubts = former.privacy_warnings if is_scanned else len(leaks)
         if any(leak.is_error for leak in leaks):
             return self._withhold(village, leaks, on_disk)
-        # Records are checked once; lazy messages can be worded again in each further language.
-        with lazy_messages() if config.languages else nullcontext():
+        # Records are checked once; lazy messages can be worded again for each edition, and for a later user.
+        with lazy_messages():
             records = read_with_receipts(self._reader, village, config, listing)
             checked = check_with_corrections(records[0], config, context.as_of, timeline)
             village_data = load_village(
@@ -150,7 +149,8 @@ class VillageBuilder:
         return BuildResult(slug, pages, written.changed, written.removed, site=site, flags=flags)
 
     def _flags(self, checked: tuple[CheckedVillage, CorrectionHistory], timeline: Timeline) -> bytes:
-        return pack_flags(self._context.audit_step.flags(checked, timeline, self._context.config))
+        with use_language(None):
+            return pack_flags(self._context.audit_step.flags(checked, timeline, self._context.config))
 
     def _flags_alone(self, village: Village, listing: VillageFiles, timeline: Timeline) -> bytes:
         """Return the flags of a village whose pages stay: they change with the day and with private files."""

@@ -10,7 +10,7 @@ from functools import cache
 from typing import Annotated, Any, NamedTuple, TypeGuard, get_args, get_origin, get_type_hints
 
 from generator._internal.checks.check_context import possible_cells
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.village import KINDS
@@ -19,7 +19,7 @@ _SHARE = re.compile(r"[1-9][0-9]*/[1-9][0-9]*")
 _FACTOR = re.compile(r"[1-9][0-9]{0,8}")
 
 
-class OptionError(Exception):
+class OptionError(WordedError):
     """What is wrong with the options of a check; it reaches the user as a SetupError with file and key."""
 
 

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from copy import copy
+
 import click
 
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user, in_user_language
 
 # Click's message → ours. Placeholders that click fills with an English word are left out.
 MESSAGES = {
@@ -66,15 +68,22 @@ def translate_click() -> None:
         vars(module).update(_=_gettext, ngettext=_ngettext)
 
 
-def translate_usage(command: click.Command) -> None:
-    """Translate the placeholders of a usage line, which click does not pass through gettext."""
-    command.options_metavar = _("[选项]")
-    if isinstance(command, click.Group):
-        command.subcommand_metavar = _("命令 [参数]...")
+def translated_command(command: click.Command) -> click.Command:
+    """Return a copy of ``command`` with its help in the user's language."""
+    shown = copy(command)
+    shown.params = list(map(copy, command.params))
+    with in_user_language():
+        shown.options_metavar = _("[选项]")
+        for part in map(vars, (shown, *shown.params)):
+            part.update({name: _(part[name]) for name in ("help", "short_help", "metavar") if part.get(name)})
+        if isinstance(shown, click.Group):
+            shown.subcommand_metavar = _("命令 [参数]...")
+            shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
+    return shown
 
 
 def _gettext(message: str) -> str:
-    return _(MESSAGES[message]) if message in MESSAGES else message
+    return for_user(_(MESSAGES[message])) if message in MESSAGES else message
 
 
 def _ngettext(singular: str, plural: str, count: int) -> str:

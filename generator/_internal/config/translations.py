@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 
 from generator._internal import PACKAGE_FOLDER
 from generator._internal.messages import N_, _
-from generator._internal.messages.languages import EXTRA_FACTS, SOURCE, Language
-from generator._internal.model.finding import SetupError
+from generator._internal.messages.languages import ASKED, EXTRA_FACTS, SOURCE, Language
+from generator._internal.model.finding import HaltError, SetupError
 
 if TYPE_CHECKING:
     from babel.messages.catalog import Catalog, Message
@@ -65,6 +65,14 @@ def load_language(root: Path, code: str) -> Language:
             key="languages",
         )
     return _read(code, root, tuple((path, path.stat().st_mtime_ns, path.stat().st_size) for path in paths))
+
+
+def load_user_language(root: Path, code: str) -> Language:
+    """Return the language that a user asks for; raises HaltError if there is none."""
+    if not any(path.is_file() for path in _paths(root, code)):
+        # In both languages, since the user's is not known.
+        raise HaltError(f"没有这种语言 / No such language: {code} (--lang, {ASKED}: en, {SOURCE}, zh-Hant)")
+    return load_language(root, code)
 
 
 def language_of_page(root: Path, page: bytes) -> Language | None:

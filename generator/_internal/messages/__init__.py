@@ -13,8 +13,12 @@ from generator._internal.messages.findings.record_findings import RECORDS
 from generator._internal.messages.findings.verification_findings import VERIFICATION
 from generator._internal.messages.translate import (
     N_,
+    WordedError,
     Wording,
     _,
+    for_user,
+    in_user_language,
+    join_texts,
     ngettext,
     translate_again,
     translate_term,
@@ -26,4 +30,17 @@ WORDING: dict[str, Wording] = {
     **(RECEIPTS | ATTACHING | VERIFICATION | PERMISSIONS),
 }
 
-__all__ = ["N_", "WORDING", "Wording", "_", "ngettext", "translate_again", "translate_term", "use_language"]
+__all__ = [
+    "N_",
+    "WORDING",
+    "WordedError",
+    "Wording",
+    "_",
+    "for_user",
+    "in_user_language",
+    "join_texts",
+    "ngettext",
+    "translate_again",
+    "translate_term",
+    "use_language",
+]

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 SOURCE = "zh-Hans"
+# The variable that names the language of what is printed; the system's locale does not count.
+ASKED = "CUNWU_LANG"
 # Extra placeholders that a translation may use, since languages write numbers and months differently.
 EXTRA_FACTS: Mapping[str, frozenset[str]] = {
     "{number} 万{unit}": frozenset({"full"}),

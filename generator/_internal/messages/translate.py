@@ -1,21 +1,32 @@
-"""Translates messages into the current language, at once or later."""
+"""Translates messages into the current language, at once or later.
+
+What is printed follows the user; what is stored follows the county. For a user of another language a verb
+runs under ``lazy_messages``, so every text is still Chinese, and only ``for_user`` words it anew. A text that
+loses its template on the way (in an f-string, in ``str.join``) is printed in Chinese.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from decimal import Decimal
 from functools import lru_cache, wraps
+from string import Formatter
 from types import MappingProxyType
 from typing import Any, TypeVar
 
-from generator._internal.messages.languages import Language
+from generator._internal.messages.languages import EXTRA_FACTS, Language
 
 # None means the source language, simplified Chinese: a county with one language pays for no lookups.
 _translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
+# One for all threads, unlike the current language.
+_user_language: Language | None = None
+# The placeholders that hold a term of the schemas or the law. All others may hold a record's own words.
+_TERM_FACTS = frozenset({"term", "item", "unit", "basis"})
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
@@ -36,7 +47,10 @@ def N_(message: str) -> str:
 def ngettext(message: str, number: int) -> str:
     """Return the plural form of ``message`` for ``number``, in the current language."""
     language = _language.get()
-    return _(message) if language is None else language.counted(message, number)
+    text = _(message) if language is None else language.counted(message, number)
+    if isinstance(text, LazyMessage):
+        text.number = number
+    return text
 
 
 def translate_term(text: str, figure: str = "") -> str:
@@ -44,7 +58,10 @@ def translate_term(text: str, figure: str = "") -> str:
     language = _language.get()
     if language is not None and figure.isdecimal() and text in language.plurals:
         return language.counted(text, int(figure))
-    return _terms.get().get(text, text) if language is None else language.terms.get(text, text)
+    if language is not None:
+        return language.terms.get(text, text)
+    term = _terms.get().get(text, text)
+    return FormattedMessage("{term}", {"term": term}, term) if term and _translator.get() else term
 
 
 def current_language() -> Language | None:
@@ -74,16 +91,25 @@ def cached_per_language(most: int) -> Callable[[_Function], _Function]:
     return decorate
 
 
+def current_wording() -> tuple[Callable[[str], str] | None, Language | None]:
+    """Return the arguments of ``use_wording`` with which another process words messages as this one does."""
+    return _translator.get(), _language.get()
+
+
 @contextmanager
-def use_language(language: Language | None) -> Iterator[None]:
-    """Make ``language`` (None: the source language) the current language for the block."""
-    translator_token = _translator.set(language.say if language is not None else None)
-    language_token = _language.set(language)
+def use_wording(translator: Callable[[str], str] | None, language: Language | None) -> Iterator[None]:
+    """Within the block, pass messages through ``translator``, and take terms from ``language``."""
+    translator_token, language_token = _translator.set(translator), _language.set(language)
     try:
         yield
     finally:
         _language.reset(language_token)
         _translator.reset(translator_token)
+
+
+def use_language(language: Language | None) -> AbstractContextManager[None]:
+    """Make ``language`` (None: the source language) the current language for the block."""
+    return use_wording(language.say if language is not None else None, language)
 
 
 @contextmanager
@@ -96,38 +122,78 @@ def use_terms(terms: Mapping[str, str]) -> Iterator[None]:
         _terms.reset(token)
 
 
-@contextmanager
-def lazy_messages() -> Iterator[None]:
+def lazy_messages() -> AbstractContextManager[None]:
     """Within the block, return messages in the source language that keep their template and arguments.
 
     Records are thus checked once, and ``translate_again`` gives their findings in each language.
     """
-    translator_token = _translator.set(LazyMessage)
-    language_token = _language.set(None)
+    return use_wording(LazyMessage, None)
+
+
+@contextmanager
+def user_reads(language: Language) -> Iterator[None]:
+    """Within the block, let ``for_user`` word messages in ``language``."""
+    global _user_language  # noqa: PLW0603
+    # A copy, to tell it from an edition of the site in the same language.
+    former, _user_language = _user_language, replace(language)
     try:
-        yield
+        with lazy_messages():
+            yield
     finally:
-        _language.reset(language_token)
-        _translator.reset(translator_token)
+        _user_language = former
 
 
-class LazyMessage(str):
-    """A source-language message that keeps its template when it is formatted."""
+def in_user_language() -> AbstractContextManager[None]:
+    """Within the block, messages and f-strings are in the user's language: for laying out a report only."""
+    return nullcontext() if _user_language is None else use_language(_user_language)
+
+
+def for_user(text: str) -> str:
+    """Return ``text`` as it is printed. Call it last, but before colouring, padding or quoting."""
+    if _user_language is None:
+        return text
+    with use_language(_user_language):
+        return str(_reworded(text, guesses_terms=False))
+
+
+class LazyText(str):
+    """A source-language text that knows what it was made of, also after ``+``."""
 
     __slots__ = ()
 
+    def __add__(self, other: str) -> str:
+        # Markup must get its turn, to escape this text.
+        is_text = type(other) is str or isinstance(other, LazyText)
+        return LazyMessage().join((self, other)) if is_text else str(self) + other
+
+    def __radd__(self, other: str) -> str:
+        return LazyMessage().join((other, self)) if isinstance(other, str) else NotImplemented
+
+    def __format__(self, form: str) -> str:
+        return str.__format__(for_user(self) if _language.get() is _user_language else self, form)
+
+
+class LazyMessage(LazyText):
+    """A message that keeps its template when it is formatted; ``number`` selects its plural form."""
+
+    number: int | None = None
+
     def format(self, /, *places: object, **facts: object) -> FormattedMessage:
         """Return the formatted text, which keeps the message and ``facts``."""
-        return FormattedMessage(str(self), facts, str.format(self, *places, **facts))
+        return FormattedMessage(self, facts, str.format(self, *places, **facts))
 
-    def join(self, parts: object) -> str:
+    def format_map(self, facts: Any, /) -> FormattedMessage:
+        """Return the same for a mapping."""
+        return FormattedMessage(self, facts, str.format_map(self, facts))
+
+    def join(self, parts: Iterable[str]) -> str:
         """Return the joined text, which keeps this separator and ``parts``."""
-        listed = list(parts)  # type: ignore[call-overload]
+        listed = list(parts)
         return JoinedMessage(str(self), listed, str.join(self, listed))
 
 
-class FormattedMessage(str):
-    """A source-language text that keeps the message and the facts that it was formatted from."""
+class FormattedMessage(LazyText):
+    """A text that keeps the message and the facts that it was formatted from."""
 
     __slots__ = ("facts", "message")
 
@@ -141,11 +207,19 @@ class FormattedMessage(str):
         return instance
 
     def __reduce__(self) -> tuple[object, ...]:
-        """Keep the message and the facts when pickled for another process."""
-        return FormattedMessage, (self.message, self.facts, str(self))
+        """Pickle only the facts that the text shows: another may be personal, and a cache keeps this."""
+        shown = {field[1] for field in Formatter().parse(self.message)}.union(
+            EXTRA_FACTS.get(self.message, ())
+        )
+        facts = {
+            name: fact if isinstance(fact, LazyText | int | float | Decimal) else str(fact)
+            for name, fact in self.facts.items()
+            if name in shown
+        }
+        return FormattedMessage, (self.message, facts, str(self))
 
 
-class JoinedMessage(str):
+class JoinedMessage(LazyText):
     """A joined text that keeps its separator (``mark``) and its parts."""
 
     __slots__ = ("mark", "parts")
@@ -164,13 +238,37 @@ class JoinedMessage(str):
         return JoinedMessage, (self.mark, self.parts, str(self))
 
 
+class WordedError(Exception):
+    """An error whose one argument is a message; ``str`` of it keeps the template."""
+
+    def __str__(self) -> str:
+        return self.args[0] if self.args and isinstance(self.args[0], LazyText) else super().__str__()
+
+
+def join_texts(mark: str, parts: Iterable[str]) -> str:
+    """Return ``mark.join(parts)``, in which the parts keep their templates."""
+    return _(mark).join(map(format, parts) if _language.get() else parts)
+
+
 def translate_again(fact: object) -> object:
     """Translate a text made under ``lazy_messages``, or a configured term, into the current language."""
+    return _reworded(fact, guesses_terms=True)
+
+
+def _reworded(fact: object, *, guesses_terms: bool) -> object:
     if isinstance(fact, FormattedMessage):
-        return _(fact.message).format(**{name: translate_again(value) for name, value in fact.facts.items()})
+        facts = {
+            name: _reworded(value, guesses_terms=guesses_terms or name in _TERM_FACTS)
+            for name, value in fact.facts.items()
+        }
+        number = getattr(fact.message, "number", None)
+        message = str(fact.message)
+        return (_(message) if number is None else ngettext(message, number)).format(**facts)
     if isinstance(fact, JoinedMessage):
-        return _(fact.mark).join(str(translate_again(part)) for part in fact.parts)
-    if isinstance(fact, str):
+        return _(fact.mark).join(str(_reworded(part, guesses_terms=guesses_terms)) for part in fact.parts)
+    if isinstance(fact, WordedError):
+        return _reworded(str(fact), guesses_terms=guesses_terms)
+    if isinstance(fact, str if guesses_terms else LazyMessage):
         text = str(fact)
         return translate_term(text) if (translated := _(text)) == text else translated
     return fact

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import field
 from enum import StrEnum
 
-from generator._internal.messages import WORDING, _, translate_again
+from generator._internal.messages import WORDING, WordedError, _, translate_again
 from generator._internal.model.frozen import frozen
 
 
@@ -99,7 +99,7 @@ class FindingError(Exception):
         self.code, self.facts = code, facts
 
 
-class SetupError(Exception):
+class SetupError(WordedError):
     """The configuration (schema, statute, profile, settings, template) is broken, so nothing can run.
 
     ``problem`` is Chinese; ``file``, ``line`` and ``key`` say where, as far as it is known.

@@ -20,7 +20,7 @@ from generator._internal.git.remote.remote_sync import remote_of, upstream_branc
 from generator._internal.git.run_git import git_error_message, git_output, git_text, try_git
 from generator._internal.git.ssh_signatures import Signer
 from generator._internal.history.county_erasures import ErasureNote, county_erasures
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
@@ -49,7 +49,7 @@ _TRIES = 5
 _SEAL = "\nCache: "
 
 
-class TimestampError(Exception):
+class TimestampError(WordedError):
     """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
 
 

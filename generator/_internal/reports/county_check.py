@@ -17,9 +17,7 @@ from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.checks.succession import succession_findings, successions
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
-from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Package, Resource
@@ -44,7 +42,7 @@ class CheckJob:
     config: CountyConfig
     townships: tuple[Township, ...]
     as_of: date
-    language: Language | None = None
+    language: Language | None = None  # released, but not needed: ``parallel_map`` hands the language on
     # Only findings in files below these paths are wanted; () means all.
     below: Sequence[str] = ()
 
@@ -86,12 +84,11 @@ def check_county(
     require_valid_checks(config.catalogue)
     require_private_root(config)
     require_receipt_store(config)
-    # Cached findings may be worded in another language.
-    if county is None or county.findings:
+    if county is None:
         county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    job = CheckJob(config, county.townships, as_of, current_language(), below)
+    job = CheckJob(config, county.townships, as_of, below=below)
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     succession = _succession_findings(county, villages, job)
     findings, rows = _store((*county.findings, *leaks, *succession), below), 0
@@ -167,18 +164,17 @@ def checked_records(county: County, village: Village, job: CheckJob, worker: Che
 
 
 def _village_findings(worker: CheckWorker, village: Village) -> tuple[FindingStore, int]:
-    with use_language(worker.language):
-        listing = list_files(village, worker.config)
-        package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
-        checked_village = check_as_shown(package, worker.config, worker.as_of)
-        rows = sum(
-            len(resource.table) + sum(map(len, resource.parts.values()))
-            for resource in checked_village.package.resources
-        )
-        clear_balance_cache()
-        leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
-        unfit = party_findings(checked_village.package)
-        return _store((*checked_village.findings, *unfit, *leaks), worker.below), rows
+    listing = list_files(village, worker.config)
+    package, _stored = read_with_receipts(worker.package_reader, village, worker.config, listing)
+    checked_village = check_as_shown(package, worker.config, worker.as_of)
+    rows = sum(
+        len(resource.table) + sum(map(len, resource.parts.values()))
+        for resource in checked_village.package.resources
+    )
+    clear_balance_cache()
+    leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+    unfit = party_findings(checked_village.package)
+    return _store((*checked_village.findings, *unfit, *leaks), worker.below), rows
 
 
 def _store(findings: Iterable[Finding], below: Sequence[str]) -> FindingStore:

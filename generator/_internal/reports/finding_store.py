@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
+import pickle
+import zlib
 from collections.abc import Collection, Iterable, Iterator
 
 from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import FindingDict, finding_as_dict, finding_from_dict
 from generator._internal.reports.finding_text import by_file
-from generator._internal.system.packed_text import pack_text, unpack_text
 
 
 class FindingStore(Collection[Finding]):
@@ -25,7 +25,7 @@ class FindingStore(Collection[Finding]):
         """Add the findings of one village, or of the files outside all villages."""
         for _file, found in by_file(findings):
             dicts = list(map(finding_as_dict, found))
-            self._packed.setdefault(dicts[0]["file"], []).append(pack_text(json.dumps(dicts)))
+            self._packed.setdefault(dicts[0]["file"], []).append(zlib.compress(pickle.dumps(dicts), 1))
             self._count += len(found)
             self.errors += sum(finding.is_error for finding in found)
 
@@ -39,7 +39,8 @@ class FindingStore(Collection[Finding]):
     def by_file(self) -> Iterator[tuple[str, list[Finding]]]:
         """Yield each file with its findings."""
         for file in sorted(self._packed):
-            dicts = (fields for chunk in self._packed[file] for fields in json.loads(unpack_text(chunk)))
+            chunks = map(zlib.decompress, self._packed[file])
+            dicts = (fields for chunk in chunks for fields in pickle.loads(chunk))  # noqa: S301 (never stored)
             yield file, sorted(map(finding_from_dict, dicts), key=_reading_order)
 
     def __iter__(self) -> Iterator[Finding]:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 from datetime import date
 
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.records.find_files import COUNTY, RESERVED_SLUGS
 from generator._internal.site.parts.pinyin import typed
@@ -22,7 +22,7 @@ _IN_PLACE_NAMES = str.maketrans(
 _PROFILES = {"31": "shanghai", "33": "zhejiang", "37": "shandong", "50": "chongqing"}
 
 
-class AnswerError(Exception):
+class AnswerError(WordedError):
     """What is wrong with an answer, in words for the person who gave it."""
 
 

@@ -14,7 +14,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
@@ -26,7 +26,7 @@ _ONE_DAY = timedelta(days=1)
 _SLUG = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
 
 
-class ChangeError(Exception):
+class ChangeError(WordedError):
     """Why a village cannot be changed like that, in words."""
 
 

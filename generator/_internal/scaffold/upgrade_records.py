@@ -19,8 +19,6 @@ from generator._internal.history.corrections.aspect_changes import totals_in
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.logged_lines import is_held_back, logged_lines
 from generator._internal.history.public_versions import log_by_folder, public_versions, record_of
-from generator._internal.messages import use_language
-from generator._internal.messages.translate import current_language
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import commitment_of
@@ -82,7 +80,7 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
     logged = log_by_folder(read_log(log.read_bytes())[0]) if log.is_file() else {}
     county, content = walk_county(config), config.display_path(config.settings.content)
     tasks = [(v, text) for v in county.villages if (text := logged.get(f"{content}/{v.folder}"))]
-    job = CheckJob(config, county.townships, as_of, current_language())
+    job = CheckJob(config, county.townships, as_of)
     plans = list(parallel_map(_plan_village, tasks, make_state=partial(CheckWorker, job))) if tasks else []
     return RecordsUpgrade(
         tuple(step for plan in plans for step in plan.steps),
@@ -95,22 +93,19 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
 def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgrade:
     village, logged = task
     published, listing = dict(_published(logged)), list_files(village, worker.config)
-    with use_language(worker.language):
-        resources = _checked(worker, village, listing, {})
-        held = _held_back(resources)
-        folded: dict[str, bytes] = {}
-        steps = list(_renewed_commitments(worker.config, resources))
-        for path, resource in list(held.items()):
-            if published.get(record_name(resource)) == resource.sha256 and (
-                new := without_stray_rows(resource)
-            ):
-                then = _held_back(_checked(worker, village, listing, {**folded, path: new}))
-                if then.keys() <= held.keys() - {path}:
-                    held, folded[path] = then, new
-                    steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
-        findings = [f for r in held.values() if record_name(r) in published for f in r.errors]
-        leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
-        findings += (leak for leak in leaks if record_of(leak.place.file) in published)
+    resources = _checked(worker, village, listing, {})
+    held = _held_back(resources)
+    folded: dict[str, bytes] = {}
+    steps = list(_renewed_commitments(worker.config, resources))
+    for path, resource in list(held.items()):
+        if published.get(record_name(resource)) == resource.sha256 and (new := without_stray_rows(resource)):
+            then = _held_back(_checked(worker, village, listing, {**folded, path: new}))
+            if then.keys() <= held.keys() - {path}:
+                held, folded[path] = then, new
+                steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
+    findings = [f for r in held.values() if record_name(r) in published for f in r.errors]
+    leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
+    findings += (leak for leak in leaks if record_of(leak.place.file) in published)
     shown = [r for r in resources if not r.is_held_back and published.get(record_name(r)) == r.sha256]
     return RecordsUpgrade(
         tuple(steps),

@@ -8,7 +8,7 @@ from datetime import date
 from pathlib import Path
 
 from generator._internal.git.remote.push_outcome import Outcome
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.system.console import Console
 from generator._internal.system.crash import CRASHED, print_crash
@@ -46,7 +46,7 @@ class DeployResult:
     exit_code: int
 
 
-class StepError(Exception):
+class StepError(WordedError):
     """A step has failed and printed the details; the message sums them up."""
 
 

@@ -36,7 +36,8 @@ def build_per_language(
     without a prefix.
     """
     if not languages:
-        return ((None, make("")),)
+        with use_language(None):
+            return ((None, make("")),)
     editions = editions_of(languages)
     sites = []
     for language, edition in zip(languages, editions, strict=True):

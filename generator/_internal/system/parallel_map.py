@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from generator._internal.messages import _
+from generator._internal.messages.translate import current_wording, use_wording
 from generator._internal.model.finding import SetupError
 
 if TYPE_CHECKING:
@@ -27,6 +28,7 @@ _MANY = 500
 _Task = TypeVar("_Task")
 _Result = TypeVar("_Result")
 _state: Any = None
+_wording: Any = None
 
 
 def parallel_map(
@@ -50,7 +52,8 @@ def parallel_map(
     from concurrent.futures import ProcessPoolExecutor
 
     gc.collect()  # or each worker would inherit what earlier work has left
-    with ProcessPoolExecutor(workers, process_context(len(tasks)), _init_worker, (make_state,)) as pool:
+    start = (make_state, current_wording())
+    with ProcessPoolExecutor(workers, process_context(len(tasks)), _init_worker, start) as pool:
         try:
             run = partial(_run_task, work, make_state is not None)
             for task, future in submit_in_order(pool, run, tasks, _QUEUED_PER_WORKER * workers):
@@ -100,16 +103,17 @@ def _result(task: _Task, future: Future[_Result], lost: Callable[[_Task], _Resul
         return lost(task)
 
 
-def _init_worker(make_state: Callable[[], object] | None) -> None:
-    global _state  # noqa: PLW0603 (one for each process is what it is for)
+def _init_worker(make_state: Callable[[], object] | None, wording: object) -> None:
+    global _state, _wording
     exit_with_parent()
-    _state = make_state() if make_state is not None else None
+    _state, _wording = make_state() if make_state is not None else None, wording
     # Everything loaded so far lives until the end, so the garbage collector may skip it.
     gc.freeze()
 
 
 def _run_task(work: Callable[..., _Result], has_state: bool, task: object) -> _Result:
-    return work(_state, task) if has_state else work(task)
+    with use_wording(*_wording):
+        return work(_state, task) if has_state else work(task)
 
 
 def exit_with_parent() -> None:

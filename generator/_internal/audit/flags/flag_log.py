@@ -20,7 +20,7 @@ from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, WordedError, _
 from generator._internal.model.flag import EDITION, Flag
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
@@ -82,7 +82,7 @@ STATE_TITLES = {
 }
 
 
-class FlagLogError(Exception):
+class FlagLogError(WordedError):
     """A step cannot be written; the text is a sentence for the user."""
 
 

@@ -33,9 +33,6 @@ from generator._internal.history.corrections.shown_corrections import with_shown
 from generator._internal.history.history_cache import PackedHistory
 from generator._internal.history.kept_histories import packed_histories
 from generator._internal.history.timeline import NO_TIMELINE, Timeline
-from generator._internal.messages import use_language
-from generator._internal.messages.languages import Language
-from generator._internal.messages.translate import current_language
 from generator._internal.model.flag import Flag
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
@@ -124,7 +121,7 @@ def read_flags(
         config, [one.folder for one in county.villages], *(cache or (memory_database(), ""))
     )
     tasks = [(one, history_of(one.folder) if one.slug in chosen else None) for one in county.villages]
-    make_reader = partial(_VillageReader, config, as_of, current_language(), len(chosen) == 1)
+    make_reader = partial(_VillageReader, config, as_of, len(chosen) == 1)
     result, packed, facts = CountyFlags(config, county, as_of, chosen), {}, []
     found = parallel_map(_VillageReader.read, tasks, workers=workers, make_state=make_reader)
     for village, (own, shared) in zip(county.villages, found, strict=True):
@@ -143,15 +140,15 @@ def read_flags(
 class _VillageReader:
     """Reads villages in one process. Only the report on a single village prints its spot check."""
 
-    def __init__(self, config: CountyConfig, as_of: date, language: Language | None, is_single: bool) -> None:
+    def __init__(self, config: CountyConfig, as_of: date, is_single: bool) -> None:
         self._is_single = is_single
-        self._config, self._as_of, self._language = config, as_of, language
+        self._config, self._as_of = config, as_of
         self._reader = PackageReader(config)
 
     def read(self, task: tuple[Village, PackedHistory | None]) -> tuple[bytes, VillageFlags]:
         """Return a village's own flags, packed, and its facts; without a history only the facts."""
         village, history = task
-        with use_language(self._language), gc_paused():
+        with gc_paused():
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
             found = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from generator._internal.checks.books.rows import Row
 from generator._internal.checks.books.wording import plain
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, WordedError, _
 from generator._internal.model.period import Period
 from generator._internal.model.table import ZERO
 from generator._internal.system.lazy_regex import lazy_regex
@@ -36,7 +36,7 @@ class Override(StrEnum):
     REPLACE = "replace"
 
 
-class BankError(Exception):
+class BankError(WordedError):
     """Nothing was changed, and the message says why; with the ``override`` it would be.
 
     ``columns`` are the headings of a refused export, each with the name of the column that it was read as.

@@ -13,7 +13,7 @@ from typing import Any
 import click
 
 from generator._internal.commands.terminal import say, warn
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.publish.http_client import http_request
 from generator._internal.reports.report_formats import MARKER
@@ -26,7 +26,7 @@ _PER_PAGE, _MOST_PAGES = 100, 50
 _Request = Callable[[str, str, Mapping[str, str] | None], Any]
 
 
-class CommentError(Exception):
+class CommentError(WordedError):
     """The host did not accept the comment; the message never contains the token."""
 
 

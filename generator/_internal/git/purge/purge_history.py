@@ -16,7 +16,7 @@ from generator._internal.git.purge.value_patterns import ValuePatterns
 from generator._internal.git.remote.remote_sync import refs_below
 from generator._internal.git.run_git import git_lines, git_output, git_text, has_git, run_git, try_git
 from generator._internal.git.ssh_signatures import PURGE, Signer
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import PURGES
@@ -25,7 +25,7 @@ _NO_HOOKS = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
 _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "BISECT_LOG")
 
 
-class PurgeRefusedError(Exception):
+class PurgeRefusedError(WordedError):
     """A purge cannot run; nothing was changed."""
 
 

@@ -10,7 +10,7 @@ from datetime import date
 from generator._internal.config.catalogue.schemas import Catalogue
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import ONLINE, UNREGISTERED, RegisterKind
@@ -19,7 +19,7 @@ from generator._internal.records.table_reader import TableReader
 from generator._internal.reports.finding_text import line_with_file
 
 
-class StatementError(ValueError):
+class StatementError(WordedError, ValueError):
     """What was asked for cannot be registered; the message tells the clerk what to say instead."""
 
 

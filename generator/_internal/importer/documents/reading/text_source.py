@@ -15,7 +15,7 @@ from generator._internal.formats.office.text_blocks import (
 from generator._internal.formats.office.word_body import BODY, read_word_body
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Limits
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.records.prose.markdown_lines import markdown_lines
 from generator._internal.workbooks.open_file import open_workbook
 
@@ -25,7 +25,7 @@ _OLD_WORD = b"\xd0\xcf\x11\xe0"
 _SHEETS = (".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv", ".tsv")
 
 
-class SourceError(Exception):
+class SourceError(WordedError):
     """A file has no usable text; the message says what to do."""
 
 
