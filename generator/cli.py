@@ -11,7 +11,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from importlib import import_module
-from itertools import pairwise, takewhile
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -28,8 +28,8 @@ if _STANDBY and sys.argv[1:] != ["--stand-by"]:
 try:
     import click
 
-    from generator._internal.commands.terminal import say, warn
     from generator._internal.commands.click_messages import translate_click, translated_command
+    from generator._internal.commands.terminal import say, warn
     from generator._internal.messages import N_, _, for_user, in_user_language
     from generator._internal.messages.languages import ASKED, SOURCE
     from generator._internal.messages.translate import user_reads
@@ -154,7 +154,7 @@ class LazyGroup(click.Group):
         command.help = purpose
         for member in (command, *getattr(command, "commands", {}).values()):
             if all(parameter.name != "verbose" for parameter in member.params):
-                _language_option(_verbose_option(member))
+                _verbose_option(member)
         return translated_command(command)
 
     def resolve_command(
@@ -201,10 +201,7 @@ def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bo
         log_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
 
 
-# These two may stand before or after the verb. ``_asked_language`` reads the first, ahead of click.
-_language_option = click.option(
-    "--lang", metavar="en", expose_value=False, help="For English, add --lang en or set CUNWU_LANG=en"
-)
+# It may stand before or after the verb.
 _verbose_option = click.option(
     "--verbose",
     is_flag=True,
@@ -237,7 +234,6 @@ def _print_version(context: click.Context, _option: click.Parameter, is_set: boo
     help=N_("显示版本"),
 )
 @_verbose_option
-@_language_option
 def verbs() -> None:
     """Hold the verbs together."""
 
@@ -258,7 +254,7 @@ def _run_verb() -> None:
     _write_on_any_console()
     with ExitStack() as stack:
         try:
-            stack.enter_context(_asked_language(sys.argv[1:]))
+            stack.enter_context(_printing_in(_take_language(sys.argv)))
             translate_click()
             translated_command(verbs)()
         except SetupError as error:
@@ -292,13 +288,20 @@ def _numbered(error: UnicodeError) -> tuple[str, int]:
     return json.dumps(error.object[error.start : error.end])[1:-1], error.end
 
 
+def _take_language(words: list[str]) -> str:
+    """Remove --lang from ``words`` and return its value: click needs the language before it parses."""
+    for index, word in enumerate(takewhile("--".__ne__, words)):
+        name, _equals, code = word.partition("=")
+        if name == "--lang" and (code or words[index + 1 :]):
+            del words[index]
+            return code or words.pop(index)
+    return os.environ.get(ASKED, "")
+
+
 @contextmanager
-def _asked_language(words: list[str]) -> Iterator[None]:
-    """Within the block, print in the language of --lang or CUNWU_LANG; so do the hooks that git runs."""
-    code = former = os.environ.get(ASKED, "")
-    for word, following in pairwise([*takewhile("--".__ne__, words), ""]):
-        if word.partition("=")[0] == "--lang":
-            code = word.partition("=")[2] or following
+def _printing_in(code: str) -> Iterator[None]:
+    """Within the block, print in the language ``code``; so do the hooks that git runs."""
+    former = os.environ.get(ASKED, "")
     with ExitStack() as stack:
         if code != former:
             os.environ[ASKED] = code

@@ -6,7 +6,7 @@ from copy import copy
 
 import click
 
-from generator._internal.messages import N_, _, for_user, in_user_language
+from generator._internal.messages import N_, _, for_user
 
 # Click's message → ours. Placeholders that click fills with an English word are left out.
 MESSAGES = {
@@ -51,6 +51,7 @@ MESSAGES = {
     "{name} {filename!r} is not writable.": N_("没有权限写 {filename!r}。"),
     "Could not open file {filename!r}: {message}": N_("打不开文件 {filename!r}：{message}"),
 }
+_HELP_TEXTS = ("help", "metavar", "options_metavar", "subcommand_metavar")
 _MODULES = (
     click.core,
     click.decorators,
@@ -72,13 +73,13 @@ def translated_command(command: click.Command) -> click.Command:
     """Return a copy of ``command`` with its help in the user's language."""
     shown = copy(command)
     shown.params = list(map(copy, command.params))
-    with in_user_language():
-        shown.options_metavar = _("[选项]")
-        for part in map(vars, (shown, *shown.params)):
-            part.update({name: _(part[name]) for name in ("help", "short_help", "metavar") if part.get(name)})
-        if isinstance(shown, click.Group):
-            shown.subcommand_metavar = _("命令 [参数]...")
-            shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
+    shown.epilog = "For English, add --lang en or set CUNWU_LANG=en."
+    shown.options_metavar = N_("[选项]")
+    if isinstance(shown, click.Group):
+        shown.subcommand_metavar = N_("命令 [参数]...")
+        shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
+    for part in map(vars, (shown, *shown.params)):
+        part.update({name: for_user(_(part[name])) for name in _HELP_TEXTS if part.get(name)})
     return shown
 
 

@@ -13,7 +13,7 @@ import click
 
 from generator._internal.commands.terminal import draw_progress, warn, write
 from generator._internal.config.settings import Settings
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.model.publication_log import CHINA
 from generator._internal.system.atomic_write import replacing, write_all
 
@@ -59,12 +59,18 @@ output_option = click.option(
 
 
 def write_report(text: str, output: Path | None) -> None:
-    """Write a report to the file that was asked for, or to the screen."""
-    write_report_parts([text], output)
+    """Write ``text`` as it is, to the file that was asked for, or to the screen."""
+    write_parts([text], output)
 
 
 def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
-    """Write a report, which need not be in memory at once, part by part."""
+    """Write a report in the user's language, part by part: it need not be in memory at once."""
+    with in_user_language():  # a generator lays its parts out only now
+        write_parts(map(for_user, parts), output)
+
+
+def write_parts(parts: Iterable[str], output: Path | None) -> None:
+    """Write texts as they are."""
     if output is None:
         for part in parts:
             write(part)

@@ -8,6 +8,7 @@ import sys
 
 import click
 
+from generator._internal.messages import for_user
 from generator._internal.system.console import Console
 
 # Characters that steer a terminal, or turn the text around.
@@ -41,7 +42,7 @@ def draw_progress(done: int, total: int, name: str = "") -> None:
     """Draw a bar on a terminal; the next line, or the end of the work, takes it away."""
     if _can_draw():
         bar = f"[{'=' * (_BAR * done // total) + '>':<{_BAR}}] {done}/{total} " if done < total else ""
-        click.echo(_CLEAR + (bar and bar + escaped(name)[:20]), nl=False, err=True)
+        click.echo(_CLEAR + (bar and bar + escaped(for_user(name))[:20]), nl=False, err=True)
 
 
 def _can_draw() -> bool:
@@ -49,7 +50,7 @@ def _can_draw() -> bool:
 
 
 def _print(text: str, colour: str, *, err: bool) -> None:
-    text = escaped(text)
+    text = escaped(for_user(text))
     draw_progress(0, 0)
     # click takes the colour out again where the stream is no terminal.
     if colour and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb":

@@ -169,6 +169,10 @@ class LazyText(str):
     def __radd__(self, other: str) -> str:
         return LazyMessage().join((other, self)) if isinstance(other, str) else NotImplemented
 
+    def strip(self, chars: str | None = None, /) -> str:
+        """Return the text without ``chars`` at its ends; itself, if it has none there."""
+        return self if (stripped := str.strip(self, chars)) == self else stripped
+
     def __format__(self, form: str) -> str:
         return str.__format__(for_user(self) if _language.get() is _user_language else self, form)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pickle
 import zlib
 from collections.abc import Collection, Iterable, Iterator
+from typing import Any
 
 from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import FindingDict, finding_as_dict, finding_from_dict
@@ -24,8 +25,8 @@ class FindingStore(Collection[Finding]):
     def add(self, findings: Iterable[Finding]) -> None:
         """Add the findings of one village, or of the files outside all villages."""
         for _file, found in by_file(findings):
-            dicts = list(map(finding_as_dict, found))
-            self._packed.setdefault(dicts[0]["file"], []).append(zlib.compress(pickle.dumps(dicts), 1))
+            rows = [tuple(finding_as_dict(finding).values()) for finding in found]
+            self._packed.setdefault(str(rows[0][0]), []).append(zlib.compress(pickle.dumps(rows), 1))
             self._count += len(found)
             self.errors += sum(finding.is_error for finding in found)
 
@@ -40,7 +41,8 @@ class FindingStore(Collection[Finding]):
         """Yield each file with its findings."""
         for file in sorted(self._packed):
             chunks = map(zlib.decompress, self._packed[file])
-            dicts = (fields for chunk in chunks for fields in pickle.loads(chunk))  # noqa: S301 (never stored)
+            rows = (row for chunk in chunks for row in pickle.loads(chunk))  # noqa: S301 (never stored)
+            dicts: Any = (dict(zip(FindingDict.__annotations__, row, strict=True)) for row in rows)
             yield file, sorted(map(finding_from_dict, dicts), key=_reading_order)
 
     def __iter__(self) -> Iterator[Finding]:

@@ -13,7 +13,11 @@ from generator._internal.model.finding import SetupError
 from generator._internal.programs.run_program import run_program
 from generator._internal.system.atomic_write import write_atomic
 
-_RECEIVE_SETTINGS = {"receive.fsckObjects": "true", "receive.denyDeleteCurrent": "refuse"}
+_RECEIVE_SETTINGS = {
+    "receive.fsckObjects": "true",
+    "receive.denyDeleteCurrent": "refuse",
+    "receive.advertisePushOptions": "true",
+}
 
 
 def require_repository(folder: Path) -> None:

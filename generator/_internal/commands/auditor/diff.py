@@ -57,7 +57,7 @@ from generator._internal.history.corrections.county_corrections import (
     CountyCorrections,
     read_county_corrections,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, in_user_language, use_language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
@@ -137,6 +137,8 @@ def diff(
     action: str | None,
 ) -> None:
     """Print the diff of two snapshots; exit 1 if a table could not be compared."""
+    # Programs read the other formats.
+    language = in_user_language() if form in ("text", "markdown", "html") else use_language(None)
     if action in ("install", "uninstall"):
         _set_driver(root, action)
     elif action == "textconv":
@@ -148,12 +150,15 @@ def diff(
             raise click.UsageError(
                 _("--corrections 的格式有：{names}").format(names="、".join(_CORRECTION_FORMATS))
             )
-        write_report(_CORRECTION_FORMATS[form](_corrections(root, names)), output)
+        corrections = _corrections(root, names)
+        with language:
+            write_report(_CORRECTION_FORMATS[form](corrections), output)
     elif form not in _FORMATS:
         raise click.UsageError(_("csv 格式要和 --corrections 一起用"))
     else:
         comparison = _compare(root, names, periods)
-        write_report(_FORMATS[form](comparison), output)
+        with language:
+            write_report(_FORMATS[form](comparison), output)
         if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
             days = " ".join(names[:2])
             warn(_("更正和新公布分开看：cunwu diff --corrections {days}").format(days=days))

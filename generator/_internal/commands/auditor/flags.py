@@ -31,6 +31,7 @@ from generator._internal.commands.common_options import (
     root_option,
     typed_path,
     workers_option,
+    write_parts,
     write_report_parts,
 )
 from generator._internal.commands.terminal import say, warn
@@ -108,7 +109,7 @@ def flags(
         write_report_parts(report.text(), output)
     else:
         # A spreadsheet knows UTF-8 only by this mark.
-        write_report_parts(
+        write_parts(
             report.json() if form == "json" else chain("\ufeff" if output else "", report.csv()), output
         )
         for note in report.notes():

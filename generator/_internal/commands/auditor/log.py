@@ -14,7 +14,7 @@ from generator._internal.commands.terminal import warn
 from generator._internal.history.rows.asked_rows import UnknownRowError
 from generator._internal.history.rows.row_log import asked_row_log
 from generator._internal.history.rows.row_log_text import row_log_lines
-from generator._internal.messages import N_
+from generator._internal.messages import N_, for_user, in_user_language
 
 
 @click.command()
@@ -37,5 +37,6 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
     if form == "json":
         lines = [json.dumps({"rows": found, "notes": found.notes}, ensure_ascii=False, indent=1)]
     else:
-        lines = list(row_log_lines(found))
+        with in_user_language():
+            lines = list(map(for_user, row_log_lines(found)))
     write_report("\n".join(lines).rstrip("\n") + "\n", output)

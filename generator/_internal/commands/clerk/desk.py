@@ -14,6 +14,7 @@ from generator._internal.commands.clerk.county_desk import checked_address, serv
 from generator._internal.commands.common_options import china_now, root_option
 from generator._internal.commands.terminal import TERMINAL, say
 from generator._internal.messages import N_, _
+from generator._internal.messages.languages import ASKED
 
 
 @click.command()
@@ -73,6 +74,8 @@ def desk(
     from generator._internal.desk.web.app_context import AppContext
     from generator._internal.desk.web.background import start_clean_up
 
+    # The desk shows what hooks answer, and its pages are in the county's language.
+    os.environ.pop(ASKED, None)
     if demo:
         from generator._internal.desk.hosting.demonstration import PASSWORD, open_demonstration
 

@@ -13,7 +13,7 @@ from generator._internal.desk.admission.admission_request import read_request
 from generator._internal.desk.admission.by_administrator import AdmittedAt, admit_as_administrator
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.records.find_files import walk_county
 
 
@@ -32,7 +32,7 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         places = "、".join(titles.get(place, place) for place in request.person.places)
         text = _("{role}申请审核{places}，核对号 {number}")
         say(text.format(role=request.person.role, places=places, number=request.check_number))
-        if not is_confirmed and not click.confirm(_("向本人问过核对号，而且这个人不是交表的人？")):
+        if not is_confirmed and not click.confirm(for_user(_("向本人问过核对号，而且这个人不是交表的人？"))):
             raise GitRefusedError(_("没有批准"))
         moment = china_now()
         admitted_at = admit_as_administrator(record_roots, request, moment, is_offline=is_offline)

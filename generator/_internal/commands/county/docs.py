@@ -12,7 +12,7 @@ import click
 from generator._internal.audit.flags.red_flag import numbers_of
 from generator._internal.audit.flags.registry import RED_FLAGS
 from generator._internal.commands.terminal import say
-from generator._internal.messages import N_, Wording, _
+from generator._internal.messages import N_, Wording, _, use_language
 from generator._internal.messages.findings.arithmetic_findings import ARITHMETIC_WORDING
 from generator._internal.messages.findings.import_findings import SHEETS
 from generator._internal.messages.findings.legal_findings import STATUTES
@@ -54,7 +54,8 @@ def docs(context: click.Context, target: Path) -> None:
     root = shipped_folder()
     verbs = context.find_root().command
     assert isinstance(verbs, click.Group)  # a verb is never the whole program
-    files = manual_files(root, load_settings(root), generated_parts(verbs), red_flag_pages())
+    with use_language(None):  # or the reference would get the help that the user reads
+        files = manual_files(root, load_settings(root), generated_parts(verbs), red_flag_pages())
     write_files(target, files, ())
     pages = sum(file.path.endswith(".html") for file in files)
     say(

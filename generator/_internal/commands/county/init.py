@@ -21,7 +21,7 @@ from generator._internal.config.people import is_name, with_administrator
 from generator._internal.config.site_address import NO_ADDRESS, is_address
 from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import require_recent_git
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.records.find_files import walk_county
 from generator._internal.scaffold.create_repository import (
     SETTINGS,
@@ -201,8 +201,10 @@ def _first_day(start: date | None) -> date:
 def _wizard(start: date) -> CountyAnswers:
     """Prompt for the answers, repeating a question after an invalid answer."""
     say(_("建立县的公开仓库，只问三件事。写错了可以再写，按 Ctrl+C 退出，什么也不会留下。"))
-    code = click.prompt(_("1. 县的区划代码（6 位或 12 位）"), value_proc=_with_usage_errors(county_code))
-    name = click.prompt(_("2. 县的名称"), value_proc=_with_usage_errors(_name))
+    code = click.prompt(
+        for_user(_("1. 县的区划代码（6 位或 12 位）")), value_proc=_with_usage_errors(county_code)
+    )
+    name = click.prompt(for_user(_("2. 县的名称")), value_proc=_with_usage_errors(_name))
     say(_("3. 各乡镇、街道，一行一个，写成「清溪镇=999901000000」；写完直接按回车"))
     townships: list[TownshipAnswer] = []
     while text := click.prompt(f"   {len(townships) + 1}", default="", show_default=False).strip():
@@ -221,7 +223,7 @@ def _with_usage_errors(read: Callable[[str], str]) -> Callable[[str], str]:
         try:
             return read(text)
         except AnswerError as error:
-            raise click.UsageError(str(error)) from None
+            raise click.UsageError(for_user(str(error))) from None
 
     return answer
 

@@ -16,6 +16,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.commands.click_messages import translated_command
 from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
 from generator._internal.commands.terminal import say, warn
 from generator._internal.config.settings import load_settings
@@ -55,7 +56,7 @@ class _PrivacyGroup(click.Group):
         from generator._internal.commands.privacy.privacy_sweep import sweep
 
         for command in (seal, expire, withhold, mask, purge, sweep, install_hook):
-            self.add_command(command)
+            self.add_command(translated_command(command))
 
 
 @click.group(cls=_PrivacyGroup)

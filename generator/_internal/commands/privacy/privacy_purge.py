@@ -28,7 +28,7 @@ from generator._internal.git.purge.purge_record import list_records
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
 from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import Signer
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
@@ -161,7 +161,7 @@ def _read_patterns(root: Path, has_files: bool, ask: bool, value_from: str | Non
             raise PurgeRefusedError(_("写有要清除内容的文件不能放在仓库里；请移到别处，用完删掉"))
         text = path.read_bytes()
     elif ask or not has_files:
-        text = click.prompt(_("要清除的内容（不显示）"), hide_input=True, err=True).encode()
+        text = click.prompt(for_user(_("要清除的内容（不显示）")), hide_input=True, err=True).encode()
     else:
         return ValuePatterns(())
     try:

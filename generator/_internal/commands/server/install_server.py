@@ -229,7 +229,7 @@ def _install(repository: Path, settings: Mapping[str, str], *, force: bool) -> I
     lists, key = lists_beside(repository), server_key(repository)
     require_repository(lists)
     make_repository(repository, {})
-    make_repository(lists, {"receive.advertisePushOptions": "true"}, peer=repository)
+    make_repository(lists, {}, peer=repository)
     lists.chmod(0o700)
     public_key = make_key(key)
     Path(settings["work"]).parent.mkdir(parents=True, exist_ok=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from functools import partial
 from pathlib import Path
 
 from generator._internal.config.settings import load_settings
@@ -15,7 +16,12 @@ from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up
 from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.push_outcome import Outcome, lacks_backup, read_outcome, without_status
-from generator._internal.git.remote.receipt_refs import PUBLISHING_HOOK, remote_settings, set_remote
+from generator._internal.git.remote.receipt_refs import (
+    PUBLISHING_HOOK,
+    push_with_options,
+    remote_settings,
+    set_remote,
+)
 from generator._internal.git.remote.remote_sync import (
     CARRIED,
     MAIN,
@@ -132,7 +138,9 @@ def _request_sent(branch: str, main: str) -> PublicationProof:
 
 def _push(repo_root: Path, remote: str, refspec: str) -> PushResult:
     """Push, with the output of the clone's own hook in the result; ssh may ask the person at the terminal."""
-    done = try_git(repo_root, "push", "--quiet", "--set-upstream", "--", remote, refspec, extra=CARRIED)
+    done = push_with_options(
+        partial(try_git, repo_root, extra=CARRIED), ("--quiet", "--set-upstream", "--", remote, refspec)
+    )
     return PushResult(
         not done.returncode, output_lines=tuple(done.stderr.decode("utf-8", "replace").splitlines())
     )

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from generator._internal.config.translations import load_language
 from generator._internal.git.remote.carried_note import CARRIED_NOTE, LIST_STATUS
 from generator._internal.git.remote.push_outcome import Outcome
 from generator._internal.git.remote.receipt_refs import PUBLISH, RECEIPT_MARK, RECEIPTS
@@ -48,5 +50,18 @@ def list_scripts(store: Path) -> Iterator[tuple[str, str]]:
 def _script(name: str, template: str = "", **values: object) -> tuple[str, str]:
     path = _TEMPLATES / f"{template or name}.sh.j2"
     return name, render_template(
-        path, name=name, marker=MARKER, chained=CHAINED, python=sys.executable, outcomes=Outcome, **values
+        path,
+        name=name,
+        marker=MARKER,
+        chained=CHAINED,
+        python=sys.executable,
+        outcomes=Outcome,
+        said=_said,
+        **values,
     )
+
+
+def _said(message: str) -> str:
+    """Return a shell word for ``message`` in its reader's language: a hook also speaks where cunwu cannot."""
+    english = load_language(_TEMPLATES, "en").say(message)
+    return f'"$(either {shlex.quote(message)} {shlex.quote(english)})"'

@@ -11,15 +11,17 @@ import shlex
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import field
+from functools import partial
 from pathlib import Path
 
 from generator._internal.git.remote.remote_sync import PushResult
 from generator._internal.git.remote.remotes import host_of
 from generator._internal.git.run_git import git_output, git_text, last_line, run_git, try_git
 from generator._internal.messages import _
+from generator._internal.messages.languages import ASKED
 from generator._internal.model.finding import HaltError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import KINDS
@@ -70,9 +72,7 @@ class Carrier:
     ) -> PushResult:
         """Push and return the result; git's last line stands in for a remote that said nothing."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
-        result = self.git("push", *([f"--push-option={PUBLISH}"] * publishes), *words, objects=objects)
-        if b"does not support push options" in result.stderr:
-            result = self.git("push", *words, objects=objects)
+        result = push_with_options(partial(self.git, objects=objects), words, [PUBLISH] * publishes)
         lines = result.stderr.decode("utf-8", "replace").splitlines()
         remote_lines = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)
         output = [line.removeprefix("remote:").strip() for line in remote_lines]
@@ -167,3 +167,13 @@ def gate_settings(name: str, clone: Path) -> dict[str, str]:
     """Return the settings that send the remote ``name`` through the gate of ``clone``, if it has one."""
     gate = git_output(clone, "config", GATE)
     return {f"remote.{name}.{verb}pack": f"{gate} {verb}-pack" for verb in ("upload", "receive") if gate}
+
+
+def push_with_options(
+    git: Callable[..., subprocess.CompletedProcess[bytes]], words: Sequence[str], options: Sequence[str] = ()
+) -> subprocess.CompletedProcess[bytes]:
+    """Push with ``options`` and the user's language; without them to a remote that takes none."""
+    if code := os.environ.get(ASKED):
+        options = (*options, f"lang={code}")
+    result = git("push", *(f"--push-option={option}" for option in options), *words)
+    return git("push", *words) if b"does not support push options" in result.stderr else result

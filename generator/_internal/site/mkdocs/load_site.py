@@ -10,6 +10,7 @@ from generator._internal.checks.receipt_checks import read_with_receipts
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import load_config
 from generator._internal.messages import _, use_language
+from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.finding import SetupError
 from generator._internal.model.site import Site
 from generator._internal.records.find_files import walk_county
@@ -36,11 +37,16 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     chosen = county.village_named(village) if village else (villages[0] if villages else None)
     if chosen is None:
         raise SetupError(_("找不到村「{village}」").format(village=village or ""))
-    records = read_with_receipts(PackageReader(config), chosen, config)
-    as_of = config.settings.as_of
-    if as_of is None:
-        as_of = max((r.period.end for r in records[0].resources), default=config.settings.disclosure_start)
-    village_data = load_village(records, config, as_of, read_history(chosen, config), today=today or date.min)
+    with lazy_messages():
+        records = read_with_receipts(PackageReader(config), chosen, config)
+        as_of = config.settings.as_of
+        if as_of is None:
+            as_of = max(
+                (r.period.end for r in records[0].resources), default=config.settings.disclosure_start
+            )
+        village_data = load_village(
+            records, config, as_of, read_history(chosen, config), today=today or date.min
+        )
     village_data = replace(village_data, superiors=VillageRelations(county).superiors_of(chosen))
     main_language = language_argument(config.languages[0]) if config.languages else None
     with use_language(main_language):
