@@ -72,7 +72,7 @@ def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(c
     clerk.follow(clerk.post(f"{work_of(page)}/submit", form))
     base = f"/preview/work/{work_of(page)[-16:]}/"
     addresses = (PAGE, "qingshi/", "qingshi/finance/", "qingshi/calendar/", "qingshi/finance/2026-09/")
-    seen = {address: clerk.get(base + address).html for address in addresses}
+    seen = {address: clerk.get(base + address).content.decode() for address in addresses}
 
     hand_in(clerk, clerk.get(work_of(page)), **DISPLAY)
     enrolled(clerk)
