@@ -70,7 +70,7 @@ def read_config(root: Path) -> LoadedConfig:
     # Drafts are no fault of mkdocs.yml, so they fail no ``mkdocs build --strict``.
     if own.left_out:
         notice = _("这些文件没有登出，mkdocs.yml 和它的网页都没有用到：{files}")
-        warnings += (notice.format(files=mask_digits(printable("、".join(own.left_out)))),)
+        warnings += (notice.format(files=mask_digits(printable(_("、").join(own.left_out)))),)
     return LoadedConfig(config, config_digest(root), engine_version(), warnings)
 
 

@@ -125,8 +125,10 @@ class Rule(Check):
 
     def rows_title(self, default: str = "") -> str:
         """Return a finding's name for the selected rows: 名单（女）; ``default`` is the main table's."""
-        words = "、".join(word for words in self.where.values() for word in words)
-        return f"{self.part or default}（{words}）" if words else self.part or default
+        words = _("、").join(word for words in self.where.values() for word in words)
+        return (
+            (self.part or default) + _("（{place}）").format(place=words) if words else self.part or default
+        )
 
     @classmethod
     def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:

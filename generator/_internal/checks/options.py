@@ -177,7 +177,7 @@ def read_options(options: Mapping[str, Option], written: Mapping[str, object]) -
     for key in written:
         if key not in options:
             problem = _("不认识「{key}」，可以写的有：{allowed}")
-            raise OptionError(problem.format(key=key, allowed="、".join(options)))
+            raise OptionError(problem.format(key=key, allowed=_("、").join(options)))
     for key, option in options.items():
         if option.is_required:
             require_written(written, key)

@@ -95,7 +95,7 @@ class Requires(Rule):
                 column=self.over, value=value, limit=money(limit)
             )
         cells = (table.column(name)[index] for name in self.where or _row_name_columns(table))
-        return "、".join(str(cell) for cell in cells if cell is not None) or _("本行")
+        return _("、").join(str(cell) for cell in cells if cell is not None) or _("本行")
 
 
 def _row_name_columns(table: Table) -> list[str]:
@@ -149,7 +149,7 @@ class Repeated(Rule):
             key = tuple([column[index] for column in columns])
             # A bank writes 0.00 on the side that it does not use.
             if None not in key and key[-1] != 0 and (first := seen.setdefault(key, index)) != index:
-                message_args = {"columns": "、".join(self.columns), "line": table.line_of(first, name)}
+                message_args = {"columns": _("、").join(self.columns), "line": table.line_of(first, name)}
                 yield Finding.of("repeated", rows.place(index, name), **message_args)
 
     def _candidates(self, rows: Rows) -> Sequence[int]:

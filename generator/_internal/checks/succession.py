@@ -58,7 +58,7 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         )
         opening = sum((flow.opening for tables in first for r in tables for flow in carried_flows(r)), ZERO)
         if closing != opening:
-            names = "、".join(package.village.name for package in closed)
+            names = _("、").join(package.village.name for package in closed)
             message_args = {"villages": names, "opening": money(opening), "closing": money(closing)}
             yield Finding.of("balance-handed-on", Place(first[0][0].path), **message_args)
 

@@ -27,7 +27,7 @@ def resolve_township(county: County, name: str) -> str:
     folders = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
     if name not in folders:
         raise click.UsageError(
-            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known="、".join(folders))
+            _("找不到乡镇「{township}」，可以写：{known}").format(township=name, known=_("、").join(folders))
         )
     return folders[name]
 
@@ -44,7 +44,7 @@ def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = Non
     if name in versions:
         item = catalogue.governing(name, covered) if covered else versions[name][-1]
     if item is None:
-        names = "、".join(sorted(versions))
+        names = _("、").join(sorted(versions))
         raise click.UsageError(_("没有公开项目「{item}」，可以写：{known}").format(item=wanted, known=names))
     return item
 

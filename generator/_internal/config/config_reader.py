@@ -12,7 +12,7 @@ from typing import Any, NoReturn
 
 from generator._internal.config.yaml_document import read_yaml
 from generator._internal.config.yaml_result import YamlText
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, _, join_texts
 from generator._internal.model.finding import SetupError
 
 _INTEGER_DIGITS = 6
@@ -60,7 +60,9 @@ def section_of(file_name: str, text: str) -> Section:
     if document.problems:
         problem = document.problems[0]
         wording = WORDING[problem.code]
-        message = "。".join(_(text).format_map(problem.facts) for text in (wording.message, wording.hint))
+        message = join_texts(
+            "。", (_(text).format_map(problem.facts) for text in (wording.message, wording.hint))
+        )
         raise SetupError(message, file=file_name, line=problem.line, key=_("（整个文件）"))
     section = Section(file_name, document, ())
     if not isinstance(document.value, dict):
@@ -165,14 +167,14 @@ class Section:
         """Return the text at ``key``, which must be one of ``allowed``."""
         value = self.text(key, default)
         if value not in allowed:
-            self.fail(_("只能写：{allowed}").format(allowed="、".join(allowed)), key)
+            self.fail(_("只能写：{allowed}").format(allowed=_("、").join(allowed)), key)
         return value
 
     def choices(self, key: str, allowed: tuple[str, ...]) -> tuple[str, ...]:
         """Return the list of texts at ``key``, each one of ``allowed``."""
         values = self.texts(key)
         if any(value not in allowed for value in values):
-            self.fail(_("只能写：{allowed}").format(allowed="、".join(allowed)), key)
+            self.fail(_("只能写：{allowed}").format(allowed=_("、").join(allowed)), key)
         return values
 
     def section(self, key: str) -> Section:

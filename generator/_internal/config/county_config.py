@@ -58,7 +58,7 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
         entry.close()
         missing = [item for item in institution.items if item not in item_names]
         if missing or not institution.items:
-            entry.fail(_("没有公开项目「{item}」").format(item="、".join(missing)), "items")
+            entry.fail(_("没有公开项目「{item}」").format(item=_("、").join(missing)), "items")
         if institution.row in by_row:
             entry.fail(_("第 {row} 行写了两次").format(row=institution.row), "row")
         by_row[institution.row] = institution
@@ -201,7 +201,7 @@ def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
         if name not in used:
             problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")
             raise SetupError(
-                problem.format(name=name, allowed="、".join(used)),
+                problem.format(name=name, allowed=_("、").join(used)),
                 file="site_config/county.yaml",
                 key=f"thresholds.{name}",
             )

@@ -204,7 +204,7 @@ def placeholder_problem(message: str, translation: str) -> str:
     unknown = present - wanted - extra
     missing = set() if present & extra else wanted - present
     if unknown or missing:
-        names = "、".join(sorted(f"{{{name}}}" for name in unknown or missing))
+        names = _("、").join(sorted(f"{{{name}}}" for name in unknown or missing))
         problem = _("译文里多出 {names}") if unknown else _("译文里缺少 {names}")
         return problem.format(names=names)
     if sorted(set(_NAMED.findall(message))) != sorted(set(_NAMED.findall(translation))):

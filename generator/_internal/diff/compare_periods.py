@@ -69,7 +69,7 @@ def compare_periods(
         subject, other = subject.holding(old), parse_record_path(later, config).holding(new)
         changes = _changes(old, new, subject, other) if subject.name == other.name else None
         if changes:
-            title = f"{names.get(subject.village, '')} {subject.title} → {other.title}".strip()
+            title = (names.get(subject.village, "") + " " + subject.title + " → " + other.title).strip()
             files.append(FileDiff(other, title, FileChangeKind.CHANGED, redacted(changes)))
     return SnapshotDiff(periods[0], periods[1], tuple(files), looked_at=looked_at)
 

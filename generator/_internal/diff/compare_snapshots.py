@@ -218,7 +218,7 @@ def _compared(
     is_moved = record_key(former) != record_key(subject.path) and kind == FileChangeKind.CHANGED
     if not changes and kind == FileChangeKind.CHANGED and not is_moved:
         return None
-    title = f"{names.get(subject.village, '')} {subject.title}".strip()
+    title = (names.get(subject.village, "") + " " + subject.title).strip()
     return FileDiff(subject, title, kind, redacted(changes), former if is_moved else "")
 
 

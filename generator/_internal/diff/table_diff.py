@@ -273,7 +273,7 @@ class _Matcher:
                 first = lines[seen[row_key]]
                 reason = _("{version}第 {first} 行和第 {line} 行的「{key}」相同，不能确定哪一行对应哪一行")
                 version = _("后一版") if side else _("前一版")
-                joined = "、".join(key)
+                joined = _("、").join(key)
                 return CompareProblem(
                     reason.format(version=version, first=first, line=lines[index], key=joined),
                     lines[index],

@@ -276,7 +276,7 @@ class Repository:
                         "已经记进历史，但文件夹里的文件没有跟着更新（可能正被别的程序占用）。"
                         "请关掉打开这些文件的程序，再请管理员运行 "
                         "git restore --staged --worktree 更新：{files}"
-                    ).format(files="、".join(names)),
+                    ).format(files=_("、").join(names)),
                 )
 
     def is_locked(self) -> bool:

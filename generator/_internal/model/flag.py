@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple, TypeVar
 
+from generator._internal.messages import join_texts
 from generator._internal.model.frozen import frozen
 
 _Row = TypeVar("_Row")
@@ -81,7 +82,7 @@ class Flag:
     @property
     def text(self) -> str:
         """Return its message with its details."""
-        return "".join((self.message, *self.details))
+        return join_texts("", (self.message, *self.details))
 
     def covers(self, other: Flag) -> bool:
         """Return whether it has all rows of ``other`` and as much money, and so may stand for it."""

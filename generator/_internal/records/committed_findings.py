@@ -10,6 +10,7 @@ from generator._internal.formats.cells.damaged_text import CELL_LIMIT
 from generator._internal.formats.cells.grid import parse_cell_name
 from generator._internal.formats.cells.row_words import ANSWERS
 from generator._internal.formats.cells.units import amounts_in_words
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.records.row_doubts import OF_A_COLUMN, lines_with_category, row_doubt
 from generator._internal.tables.cell_findings import CellFinding
@@ -42,7 +43,7 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
             found.append(lacking[0])
         elif missing:
             place = replace(place, column=next(iter(missing)))
-            found += [Finding.of("header-missing", place, column="、".join(missing)), *own]
+            found += [Finding.of("header-missing", place, column=_("、").join(missing)), *own]
     if len(readings) > 1 and not found and not _are_two_sides(readings):
         found.append(
             Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))

@@ -125,7 +125,7 @@ def _read_tables(
     ]
     if not isinstance(document.value, dict):
         if not document.problems:
-            findings.append(Finding.of("document-empty", Place(file), fields="、".join([*names, *parts])))
+            findings.append(Finding.of("document-empty", Place(file), fields=_("、").join([*names, *parts])))
         return Table.empty(head.schema), {}, findings
     record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}

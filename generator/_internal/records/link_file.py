@@ -13,6 +13,7 @@ from typing import NamedTuple
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.date_parser import read_stored_day
 from generator._internal.formats.csv_text import format_csv, headed_rows
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 
 HEADER = ("序号", "日期", "金额", "关联", "决议", "填写人", "填写日")
@@ -35,7 +36,7 @@ def link_findings(content: bytes, file: str) -> Iterator[Finding]:
     """Yield a reminder for each line that cannot be read."""
     for line, entry, _row in _lines(content):
         if entry is None:
-            yield Finding.of("links-unread", Place(file, line), columns="、".join(HEADER))
+            yield Finding.of("links-unread", Place(file, line), columns=_("、").join(HEADER))
 
 
 def with_line(

@@ -52,7 +52,7 @@ def _publications(
         item = names.get(record["项目"])
         if item is None:
             place = Place(file, line, "项目")
-            titles = "、".join(versions[-1].title for versions in catalogue.versions.values())
+            titles = _("、").join(versions[-1].title for versions in catalogue.versions.values())
             value = reader.shown(record["项目"])
             findings.append(Finding.of("register-item", place, value=value, titles=titles))
             continue

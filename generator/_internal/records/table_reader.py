@@ -173,7 +173,7 @@ class TableReader:
             value=self._quotable(field, text),
             expected=_expected(field),
             example=_example(field),
-            allowed="、".join(constraints.get("enum", ())),
+            allowed=_("、").join(constraints.get("enum", ())),
             minimum=constraints.get("minimum", ""),
             reversal=_refund_hint(field),
             maximum=constraints.get("maximum", ""),
@@ -213,7 +213,7 @@ class TableReader:
                 continue
             seen.add((index, names))
             place = Place(file, table.lines[index], names[0])
-            yield Finding.of("key-duplicate", place, key="、".join(names), line=table.lines[first])
+            yield Finding.of("key-duplicate", place, key=_("、").join(names), line=table.lines[first])
 
 
 def _forbidden_text(text: str, place: Place) -> Iterator[Finding]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 
@@ -40,8 +41,8 @@ def _continued(ledger: Resource, before: Resource) -> Resource:
         for key in set(table.keys(stated))
     }
     if any(len(fitting) != 1 for fitting in books.values()):
-        names = "、".join(" ".join(map(str, book)) for book in dict.fromkeys(before.table.keys(by)))
-        finding = Finding.of("book-unnamed", Place(ledger.path), columns="、".join(unnamed), books=names)
+        names = _("、").join(" ".join(map(str, book)) for book in dict.fromkeys(before.table.keys(by)))
+        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_("、").join(unnamed), books=names)
         return replace(ledger, findings=(*ledger.findings, finding))
     rows = [next(iter(books[key])) for key in table.keys(stated)]
     filled = dict(zip(unnamed, map(list, zip(*rows, strict=True)), strict=True))

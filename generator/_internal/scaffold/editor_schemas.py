@@ -106,7 +106,7 @@ def _value(field: Field) -> _Json:
         value["description"] = field.description
     if words and not field.words:
         pattern = _any_of([*words, *dict(field.spellings), ""])
-        problem = _("只能写：{allowed}").format(allowed="、".join(words))
+        problem = _("只能写：{allowed}").format(allowed=_("、").join(words))
     elif field.type == "date":
         pattern, problem = _DAY, _("日期应写成 2026-01-31")
     elif field.is_numeric and field.role != "number":

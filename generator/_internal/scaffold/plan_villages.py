@@ -225,7 +225,7 @@ def _township_code(
         # Villages often keep their codes when townships merge, and nothing says which code went on.
         odd = next(row for row in (*heads, *rows) if code not in (row.code, _township_code_of(row)))
         text = _("{name}的代码有 {codes} 几种。写错的请改正；合并过的乡镇，请在「乡镇代码」一列写现在的代码")
-        problems.append(odd.problem("code", text.format(name=name, codes="、".join([code, *rest]))))
+        problems.append(odd.problem("code", text.format(name=name, codes=_("、").join([code, *rest]))))
     elif other := next((township for township in others if township.code == code), None):
         text = _("{name}和{other}的代码都是 {code}。请改正名称，或在「乡镇代码」一列写各自的代码")
         problems.append(first.problem("township", text.format(name=name, other=other.name, code=code)))
@@ -310,8 +310,8 @@ def _notes(
     for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
         slugs.setdefault(name, []).append(slug)
     for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
-        yield _("不止一个{name}，网址名是 {slugs}").format(name=name, slugs="、".join(slugs[name]))
+        yield _("不止一个{name}，网址名是 {slugs}").format(name=name, slugs=_("、").join(slugs[name]))
     codes = {row.code for row in rows}
     if absent := [v.name for v in running if codes.isdisjoint((v.code, *v.former_codes))]:
-        names = "、".join(absent[:5]) + ("…" if absent[5:] else "")
+        names = _("、").join(absent[:5]) + ("…" if absent[5:] else "")
         yield _("已有的 {count} 个村不在名单里，没有动：{names}").format(count=len(absent), names=names)

@@ -181,7 +181,7 @@ def _verified_bytes(config: CountyConfig, path: Path, text: str, wanted: Village
     finally:
         path.write_bytes(before)
     if isinstance(parsed, Finding):
-        raise ChangeError(f"{parsed.message}。{parsed.hint}")
+        raise ChangeError(parsed.message + _("。") + parsed.hint)
     if parsed != wanted:
         raise ChangeError(_("{path} 的写法特别，不能自动改，请手工改").format(path=config.display_path(path)))
     return content

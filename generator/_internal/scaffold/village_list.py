@@ -9,7 +9,7 @@ from pathlib import Path
 
 from generator._internal.config.county_config import printable
 from generator._internal.formats.cells.grid import Cell, Grid, Kind, column_name
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.records.source_file import read_bytes
@@ -55,7 +55,7 @@ class ListError(AnswerError):
             [_("还有 {count} 处").format(count=len(lines) - _MAX_PROBLEMS)] if lines[_MAX_PROBLEMS:] else []
         )
         super().__init__(
-            "\n  ".join([_("村的名单要先改一改，什么也没有建："), *lines[:_MAX_PROBLEMS], *rest])
+            join_texts("\n  ", [_("村的名单要先改一改，什么也没有建："), *lines[:_MAX_PROBLEMS], *rest])
         )
 
 
@@ -87,9 +87,11 @@ def read_village_list(path: Path) -> list[ListRow]:
     file = printable(path.name)
     content = read_bytes(str(path), file)
     if isinstance(content, Finding):
-        raise ListError([f"{file}：{content.message}。{content.hint}"])
+        raise ListError([file + _("：") + content.message + _("。") + content.hint])
     workbook, findings = open_workbook(content, file)
-    problems = [f"{file}：{r.finding.message}。{r.finding.hint}" for r in findings if r.finding.is_error]
+    problems = [
+        file + _("：") + r.finding.message + _("。") + r.finding.hint for r in findings if r.finding.is_error
+    ]
     if any(grid.seen for grid in workbook.grids):
         problems.append(_("{file}：照片上的代码可能认错，请用电子表格").format(file=file))
     rows: list[ListRow] = []

@@ -30,7 +30,7 @@ def examine_erasures(places: ServerPaths) -> Iterator[HealthReading]:
         yield HealthReading("erasures", Health.BAD, str(problem))
         return
     if left:
-        message = _("这些地方还有清除以前的网站：{places}").format(places="、".join(left))
+        message = _("这些地方还有清除以前的网站：{places}").format(places=_("、").join(left))
         advice = _("不再用的文件夹整个删去；还用的，在 {root} 里运行 cunwu privacy sweep {target}，照提示办")
         yield HealthReading(
             "erasures", Health.BAD, message, advice.format(root=root, target=next(iter(folders)))

@@ -91,7 +91,7 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
 def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
     return {
         "count": len(paths),
-        "paths": "、".join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+        "paths": _("、").join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
     }
 
 

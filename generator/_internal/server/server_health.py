@@ -89,7 +89,9 @@ def _programs() -> HealthReading:
     return HealthReading(
         "path",
         Health.BAD if "git" in missing else Health.DOUBTFUL,
-        _("找不到 {names}；PATH 是 {path}").format(names="、".join(missing), path=os.environ.get("PATH", "")),
+        _("找不到 {names}；PATH 是 {path}").format(
+            names=_("、").join(missing), path=os.environ.get("PATH", "")
+        ),
         _("装上，或把它们的文件夹写进 PATH"),
     )
 
@@ -133,7 +135,7 @@ def _owner(server_paths: ServerPaths) -> HealthReading:
     return HealthReading(
         "owner",
         Health.BAD,
-        _("属于别的用户：{folders}").format(folders="、".join(map(str, foreign))),
+        _("属于别的用户：{folders}").format(folders=_("、").join(map(str, foreign))),
         _("用 root 再运行一次 cunwu install-server，加 --user 和接收推送的用户"),
     )
 

@@ -95,10 +95,10 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
     found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
     advice = _("再运行一次 cunwu install-server")
     if inactive := [str(hook) for hook, text in found.items() if MARKER.encode() not in text]:
-        message = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files="、".join(inactive))
+        message = _("钩子不在，或不能运行，推送不会检查或发布：{files}").format(files=_("、").join(inactive))
         return HealthReading("hooks", Health.BAD, message, advice)
     if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
-        message = _("钩子改动过，或不是现在这个程序装的：{files}").format(files="、".join(other))
+        message = _("钩子改动过，或不是现在这个程序装的：{files}").format(files=_("、").join(other))
         return HealthReading("hooks", Health.DOUBTFUL, message, advice)
     return HealthReading("hooks", Health.GOOD, _("钩子都能运行"))
 

@@ -22,6 +22,7 @@ from generator._internal.checks.books.parties import is_ours, party_files
 from generator._internal.checks.books.sameness import same_party
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.books.wording import firm_of
+from generator._internal.messages import _
 from generator._internal.records.invoice_file import village_invoices
 
 ASKED_FROM, _TRANSFER_FEE = Decimal(2_000), 200
@@ -96,7 +97,7 @@ def _differing(row: Line, line: Line) -> tuple[str, bool] | None:
         not names and row.amount < 0 and _COMPANY in row.text,
     )
     is_kept = category == _TRANSFER or (row.kind is LineKind.CASH and not (row.outsider or is_to_company))
-    written = "、".join(names) or row.text
+    written = _("、").join(names) or row.text
     if line.is_cash:
         is_to_firm = is_to_company or any(is_office(x) and not is_go_between(x) for x in names)
         is_spent = row.amount < 0 and (is_to_firm or row.outsider or not category.startswith(_OTHER))

@@ -84,7 +84,7 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> Sheet:
     return Sheet(
         result.entity,
         result.month.text,
-        f"{result.month.title} {translate_term(result.entity)}".strip(),
+        (result.month.title + " " + translate_term(result.entity)).strip(),
         basis,
         [] if result.lacking else list(_figures(result)),
         _verdict(result, faults, mark),
@@ -190,7 +190,7 @@ def _row(lines: Match, state: str, reference: str) -> SheetRow:
 
 def _cells(line: Line) -> tuple[str, str, str, str]:
     words = masked_text(line.text) if line.row else _(line.shown_kind.value) if line.shown_kind else ""
-    party = line.party or "、".join(line.sellers)
+    party = line.party or _("、").join(line.sellers)
     is_shown = party in words or _ORGANISATION.fullmatch(party) or is_go_between(party)
     # A shop may bear its owner's name.
     masked = f"**{party[3:][-3:]}" if party[4:].isalpha() and is_business(party) else f"{party[:1]}**"

@@ -20,7 +20,7 @@ from generator._internal.formats.cells.date_parser import read_day
 from generator._internal.formats.cells.normalise_label import normalise_label
 from generator._internal.formats.csv_text import format_csv, headed_rows
 from generator._internal.formats.decode_text import decode_or_none
-from generator._internal.messages import N_, WordedError, _
+from generator._internal.messages import N_, WordedError, _, join_texts
 from generator._internal.model.flag import EDITION, Flag
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
@@ -327,7 +327,7 @@ class FlagLog:
                     "是的话请填上 {digest}"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
         grown = _since_asked(flag, steps, digests) if asked_on and state is not FlagState.CLOSED else ""
-        note = "。".join(filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
+        note = join_texts("。", filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)
 
     def _odd_day(self, steps: Sequence[Step]) -> str:
@@ -488,7 +488,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     if not name:
         return "编号", _("请写疑点的编号")
     if kind is None:
-        return "步骤", _("请写 {words} 中的一个").format(words="、".join(StepKind))
+        return "步骤", _("请写 {words} 中的一个").format(words=_("、").join(StepKind))
     if not text and kind in _REPLIES:
         return "内容", _("答复要写内容，办结要写理由")
     try:

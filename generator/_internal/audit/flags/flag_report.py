@@ -17,7 +17,7 @@ from generator._internal.checks.figures import money
 from generator._internal.config.county_config import mask_digits
 from generator._internal.formats.cells.damaged_text import spreadsheet_text, without_unseen
 from generator._internal.formats.csv_text import format_csv
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.flag import Flag, in_file_order
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
@@ -156,9 +156,9 @@ class FlagReport:
         states = Counter({_(title): 0 for title in STATE_TITLES.values()})
         for flag, status in self._listed():
             states[_("重新打开") if status.reopening else status.title] += 1
-            yield without_unseen("\n  ".join(_lines(flag, status.title))) + "\n\n"
+            yield without_unseen(join_texts("\n  ", _lines(flag, status.title))) + "\n\n"
         yield from (f"{note}\n" for note in self._unseen())
-        counts = "，".join(f"{title} {count}" for title, count in states.items() if count)
+        counts = join_texts("，", (f"{title} {count}" for title, count in states.items() if count))
         villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
         offices = len(self.found.villages) - villages
         summary = (
@@ -214,7 +214,7 @@ class FlagReport:
         for slug, gone in found.gone:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
-                lines = (f"{names[slug]}：{gone.sentence}", gone.as_asked, *steps)
+                lines = (names[slug] + _("：") + gone.sentence, gone.as_asked, *steps)
                 yield without_unseen("\n  ".join(filter(None, lines)))
         yield from self.warnings()
         yield from self._gaps()
@@ -224,8 +224,8 @@ class FlagReport:
             sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
             yield from (_("没有比对的："),) if sentences else ()
             for sentence, rules in sentences.items():
-                titles = "；".join(_(red_flags[name].title) for name in rules)
-                yield f"  {sentence}（{titles}）" if titles else f"  {sentence}"
+                titles = join_texts("；", (_(red_flags[name].title) for name in rules))
+                yield "  " + sentence + _("（{place}）").format(place=titles) if titles else f"  {sentence}"
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
@@ -263,7 +263,7 @@ class FlagReport:
         for _key, slug, said in sorted(
             (by_money(gaps[0]), slug, said_of_gaps(gaps)) for slug, gaps in villages if gaps
         ):
-            yield f"{names[slug]}：{said}"
+            yield names[slug] + _("：") + said
             for gap in found.unseen(slug).gaps if len(found.villages) == 1 else ():
                 row, form = gap.rows[0], _("{state}（编号 {id}，校验值 {digest}）")
                 words = f"  {row.file}:{row.line}  {row.lead}  {gap.text}"

@@ -21,7 +21,7 @@ from generator._internal.checks.options import (
     Text,
 )
 from generator._internal.formats.cells.numerals import read_sum
-from generator._internal.messages import N_
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.table import OF_WHICH
 
@@ -177,7 +177,7 @@ class Budget(Rule):
 
     def _is_let(self, rows: Rows, index: int) -> bool:
         name, *others = [str(rows.table.values[one][index] or "") for one in self.unless_let] or [""]
-        said = said_to_let(name, method := "，".join(others))
+        said = said_to_let(name, method := _("，").join(others))
         return hints_at_letting(name, method) if said is None else said
 
     def check(self, rows: Rows) -> Iterator[Finding]:

@@ -20,7 +20,7 @@ from generator._internal.checks.options import (
     NumberColumns,
     Texts,
 )
-from generator._internal.messages import N_
+from generator._internal.messages import N_, _
 from generator._internal.model.credit_code import has_credit_check
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
@@ -211,4 +211,4 @@ class CreditCode(Rule):
             if not has_credit_check(code):
                 yield Finding.of("credit-code", place, value=code)
             elif self.prefixes and not code.startswith(self.prefixes):
-                yield Finding.of("credit-code-kind", place, value=code, allowed="、".join(self.prefixes))
+                yield Finding.of("credit-code-kind", place, value=code, allowed=_("、").join(self.prefixes))

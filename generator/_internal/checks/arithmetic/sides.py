@@ -14,7 +14,7 @@ from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, rows_where
 from generator._internal.checks.figures import money
 from generator._internal.checks.options import Columns, NumberColumn, Texts, Where
-from generator._internal.messages import N_
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.resource import WAIVED, Resource
@@ -108,7 +108,7 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
 
 
 def _category(resource: Resource, where: Where, index: int) -> str:
-    return "、".join(str(resource.table.column(name)[index]) for name in where)
+    return _("、").join(str(resource.table.column(name)[index]) for name in where)
 
 
 def carried_lines(resource: Resource) -> frozenset[int]:
@@ -148,7 +148,7 @@ class Reversals(Rule):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
             is_linked = any(rows.table.column(name)[index] for name in self.unless)
             if not is_linked and not any(word.lower() in explanation.lower() for word in self.words):
-                message_args = {"amount": money(amounts[index]), "told_in": "、".join(self.told_in)}
+                message_args = {"amount": money(amounts[index]), "told_in": _("、").join(self.told_in)}
                 yield Finding.of(
                     "reversal-untold", rows.place(index, self.column), column=self.column, **message_args
                 )

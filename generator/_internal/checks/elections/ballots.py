@@ -191,7 +191,7 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
         if total > row["voted"] or (is_whole and total != row["voted"]):
             place = Place(resource.path, line, names[stated_roles[0]])
             message_args = {
-                "names": "、".join(names[role] for role in stated_roles),
+                "names": _("、").join(names[role] for role in stated_roles),
                 "sum": total,
                 "voted": row["voted"],
             }
@@ -240,7 +240,7 @@ def seat_findings(
 ) -> Iterator[Finding]:
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     names, rounds = role_names(resource.parts[check.results]), resource.parts[check.rounds]
-    post, line = "、".join(dict.fromkeys(row["post"] or "" for row, _line in entries)), entries[0][1]
+    post, line = _("、").join(dict.fromkeys(row["post"] or "" for row, _line in entries)), entries[0][1]
     for count, _count_line in by_role(rounds):
         own = [(row, line) for row, line in entries if row["round"] == count["round"]]
         votes, ceiling = sum(row["votes"] for row, _line in own), ceiling_of(rounds, count)

@@ -10,7 +10,7 @@ from generator._internal.checks.check import Rule
 from generator._internal.checks.check_context import Rows, cited
 from generator._internal.checks.elections.quorum import BODIES
 from generator._internal.checks.options import Articles, Column, DateColumn
-from generator._internal.messages import N_
+from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding
 
 
@@ -52,5 +52,5 @@ class Deciders(Rule):
                 if allowed and set(allowed).isdisjoint(named):
                     place, basis = rows.place(steps[-1][0], self.column), cited(article.citation)
                     yield Finding.of(
-                        "decided-by", place, named="、".join(named), allowed=allowed[0], basis=basis
+                        "decided-by", place, named=_("、").join(named), allowed=allowed[0], basis=basis
                     )

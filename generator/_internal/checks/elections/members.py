@@ -156,7 +156,7 @@ class Includes(Rule):
                     "size": len(cells),
                     "held": matching,
                 }
-                message_args |= {"words": "、".join(self.words), "basis": cited(article.citation)}
+                message_args |= {"words": _("、").join(self.words), "basis": cited(article.citation)}
                 least = _("达到 {share}").format(share=article.share) if article.share else _("有 1 人以上")
                 yield Finding.of(
                     "members-include", rows.place(rows.indexes[0], self.column), asked=least, **message_args

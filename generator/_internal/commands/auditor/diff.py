@@ -148,7 +148,7 @@ def diff(
     elif is_report:
         if form not in _CORRECTION_FORMATS:
             raise click.UsageError(
-                _("--corrections 的格式有：{names}").format(names="、".join(_CORRECTION_FORMATS))
+                _("--corrections 的格式有：{names}").format(names=_("、").join(_CORRECTION_FORMATS))
             )
         corrections = _corrections(root, names)
         with language:

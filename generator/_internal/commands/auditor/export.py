@@ -51,7 +51,7 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     if result.withheld:
         warn(
             _("含有不该公开的个人信息，没有导出：{villages}。先运行 cunwu check").format(
-                villages="、".join(result.withheld)
+                villages=_("、").join(result.withheld)
             )
         )
         raise SystemExit(1)

@@ -36,7 +36,7 @@ from generator._internal.commands.common_options import (
 )
 from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.atomic_write import write_atomic
@@ -160,10 +160,10 @@ def _note(found: CountyFlags, step: Step) -> None:
     log = read_flag_log(village, found.config, found.as_of)
     say(_("已记在 {file}").format(file=found.config.display_path(path)))
     if flag:
-        say(f"{flag.message}\n{log.status(flag).title}")
+        say(flag.message + "\n" + log.status(flag).title)
         if before and before.note:
             say(_("请注意，在这一步以前：{note}").format(note=before.note))
     else:
         unseen = found.unseen(village.slug)
         gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)
-        say("\n".join(one.sentence for one in gone if one.id == step.id))
+        say(join_texts("\n", (one.sentence for one in gone if one.id == step.id)))

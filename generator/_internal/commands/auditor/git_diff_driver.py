@@ -42,7 +42,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
         else FileChangeKind.CHANGED
     )
     villages = {village.folder: village.name for village in walk_county(config).villages}
-    title = f"{villages.get(subject.village, '')} {subject.title}".strip()
+    title = (villages.get(subject.village, "") + " " + subject.title).strip()
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)
     say(file_heading(file))

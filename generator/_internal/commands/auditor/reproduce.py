@@ -44,7 +44,7 @@ def _print_mismatches(
 ) -> None:
     others = [mismatch for mismatch in mismatches if mismatch not in by_lists]
     for mismatch in others[:_MAX_LISTED]:
-        say(f"{mismatch.path}：{_(_KINDS[mismatch.kind])}")
+        say(mismatch.path + _("：") + _(_KINDS[mismatch.kind]))
     if len(others) > _MAX_LISTED:
         say(_("还有 {count} 处没有列出").format(count=len(others) - _MAX_LISTED))
     if by_lists:

@@ -255,7 +255,7 @@ def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *
         sign = "-" if is_detached else "+"
         say(f"  {sign} {receipt.caption} {receipt.sha256[:_DIGEST_PREFIX]}")
         for invoice in outcome.invoices.get(receipt.sha256, ()):
-            say(f"    {described(invoice)}")
+            say("    " + described(invoice))
     if outcome.covered:
         message = _("图上涂黑了 {count} 处，请打开票据库里的图再看一眼")
         say(message.format(count=outcome.covered))

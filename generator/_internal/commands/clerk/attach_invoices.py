@@ -21,7 +21,7 @@ from generator._internal.importer.receipts.propose_rows import (
 )
 from generator._internal.importer.receipts.read_invoices import UploadedFile, with_invoices
 from generator._internal.importer.write.import_target import is_outside
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, list_files
 from generator._internal.records.invoice_file import Invoices, village_invoices, with_invoices_noted
@@ -81,16 +81,16 @@ def attach_proposed(
     done, left = 0, len(findings)
     for file, proposal in zip(files, propose([file.invoices or () for file in files], payments), strict=True):
         invoices, name = file.invoices or (), file.shown_name
-        sellers = (f"· {_('销售方')} {printable(one.seller)}" for one in invoices if one.seller)
-        say(" ".join((name, *map(described, invoices), *sellers)))
+        sellers = ("· " + _("销售方") + " " + printable(one.seller) for one in invoices if one.seller)
+        say(join_texts(" ", (name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:
-            say(f"  ? {proposal.why}")
+            say("  ? " + proposal.why)
             left += not proposal.is_attached
             equal = [choice for choice in proposal.choices if invoices[0].is_for(choice.amount)]
             for choice in () if proposal.is_attached else (equal or proposal.choices)[:3]:
                 say(f"    --period {choice.stem} --row {choice.title}")
             continue
-        say(f"  → {payment.title} ({proposal.why})")
+        say("  → " + payment.title + " (" + proposal.why + ")")
         if is_confirmed:
             target = ReceiptTarget(village, ledgers[payment.stem].item, payment.stem, payment.key)
             outcome = attach_files(

@@ -15,7 +15,7 @@ from generator._internal.commands.common_options import effective_date, root_opt
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import load_config
 from generator._internal.importer.write.catch_up import CaughtUp, catch_up
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.programs.server_user import require_owner
 from generator._internal.records.find_files import list_files, walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -43,7 +43,7 @@ def carry(village: str | None, root: Path) -> None:
         for table in tables:
             path = next(Path(file.path) for file in listing.files if file.display_path == table.old.path)
             write_atomic(path, table.content, mode=path.stat().st_mode & 0o777)
-            say("\n  ".join(_change_lines(table)))
+            say(join_texts("\n  ", _change_lines(table)))
         count += len(tables)
         errors += left
     if count:
@@ -60,7 +60,7 @@ def carry(village: str | None, root: Path) -> None:
 
 
 def _change_lines(table: CaughtUp) -> Iterator[str]:
-    yield f"{table.old.village.name} {table.old.title}"
+    yield table.old.village.name + " " + table.old.title
     for old, new in zip(carried_flows(table.old), carried_flows(table.new), strict=True):
         figures = (
             (_("期初"), old.opening, new.opening),
@@ -69,6 +69,6 @@ def _change_lines(table: CaughtUp) -> Iterator[str]:
             (_("期末"), old.closing, new.closing),
         )
         if changes := [f"{word} {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
-            yield account_prefix(table.old, old) + "，".join(changes)
+            yield account_prefix(table.old, old) + _("，").join(changes)
     if not table.keeps_layout:
         yield _("已改写成规范写法：{path}").format(path=table.old.path)

@@ -99,7 +99,7 @@ def _seal(table: ImportedTable, run: DocumentImport) -> str:
     elif display.posted_to is not None and display.posted_to < run.as_of:
         text = _("{title}：承诺已写好。公示期到 {end} 已满，网上只有合计；要再公示，加 --until 日期")
     return text.format(
-        title=f"{draft.village.name} {resource.title}", start=display.posted_from, end=display.posted_to
+        title=draft.village.name + " " + resource.title, start=display.posted_from, end=display.posted_to
     )
 
 

@@ -26,7 +26,7 @@ from generator._internal.importer.import_results import ImportedTable, ImportRep
 from generator._internal.importer.reports.import_report import finding_lines_of, report_facts, report_findings
 from generator._internal.importer.write.borrowed_openings import WAITING
 from generator._internal.importer.write.register_entry import proposed_line
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
@@ -190,7 +190,12 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
     series: dict[str, list[ImportedTable]] = {}
     for table in sorted(tables, key=lambda table: (table.draft.village.folder, table.draft.item.name)):
         village = table.draft.village
-        series.setdefault(f"{village.name}（{village.slug}）{table.draft.item.title}", []).append(table)
+        series.setdefault(
+            village.name
+            + _("（{place}）").format(place=village.slug)
+            + translate_term(table.draft.item.title),
+            [],
+        ).append(table)
     return series
 
 

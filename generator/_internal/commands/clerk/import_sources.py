@@ -85,7 +85,7 @@ def _importable_files(folder: Path) -> list[Path]:
     ]
     if others:
         text = _("{path} 里有 {count} 个文件不是表格，没有读（{names}）；要读的，请写出文件名")
-        names = "、".join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
+        names = _("、").join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
         warn(text.format(path=printable(str(folder)), count=len(others), names=names))
     return imported
 

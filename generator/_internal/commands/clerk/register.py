@@ -103,5 +103,5 @@ def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
     if stems and is_nil and not kind:
         raise click.UsageError(_("这一期登记过「本期无」，请加 --correction 写明原因"))
     if len(stems) > 1 and stem not in stems:
-        raise click.UsageError(_("这一期有几份，请写明是哪一份：{names}").format(names="、".join(stems)))
+        raise click.UsageError(_("这一期有几份，请写明是哪一份：{names}").format(names=_("、").join(stems)))
     return stems[0] if len(stems) == 1 else stem

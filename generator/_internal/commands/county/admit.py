@@ -29,7 +29,7 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         county = walk_county(record_roots.open())
         titles = {place.folder: place.name for place in county.townships}
         titles |= {place.folder: place.name for place in county.villages} | {EVERYWHERE: _("全县")}
-        places = "、".join(titles.get(place, place) for place in request.person.places)
+        places = _("、").join(titles.get(place, place) for place in request.person.places)
         text = _("{role}申请审核{places}，核对号 {number}")
         say(text.format(role=request.person.role, places=places, number=request.check_number))
         if not is_confirmed and not click.confirm(for_user(_("向本人问过核对号，而且这个人不是交表的人？"))):

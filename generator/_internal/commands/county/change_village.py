@@ -113,7 +113,7 @@ def _replace_villages(
     except ChangeError as error:
         raise click.UsageError(str(error)) from None
     _write(config, files)
-    names = "、".join([*(new.name for new in new_villages), *(village.name for village in existing)])
+    names = _("、").join([*(new.name for new in new_villages), *(village.name for village in existing)])
     for village in closing:
         message = _("{old}（{slug}/）自 {day} 起由{names}接续：记录、网址和二维码都保留，到期的公开不再催")
         say(message.format(old=village.name, slug=village.slug, day=first, names=names))
@@ -128,7 +128,7 @@ def _write(config: CountyConfig, files: Mapping[Path, bytes]) -> None:
     errors = write_changes(config, files)
     if errors:
         raise click.UsageError(
-            _("没有改，改了会有错：{problem}").format(problem=f"{errors[0].message}。{errors[0].hint}")
+            _("没有改，改了会有错：{problem}").format(problem=errors[0].message + _("。") + errors[0].hint)
         )
     for path in files:
         say(_("已写 {path}").format(path=config.display_path(path)))

@@ -98,7 +98,7 @@ def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillageP
         raise click.UsageError(_("网址名或代码已被{village}使用").format(village=page))
     if not FOLDER.fullmatch(village.slug):
         finding = Finding.of("folder-name", Place(""), name=village.slug)
-        raise click.UsageError(f"{finding.message}。{finding.hint}")
+        raise click.UsageError(finding.message + _("。") + finding.hint)
     return VillagePlan(villages=(village,))
 
 
@@ -115,7 +115,7 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
             write_atomic(content / name, text)
         for finding in walk_county(config).findings:
             if finding not in county.findings:
-                raise click.UsageError(f"{finding.message}。{finding.hint}")
+                raise click.UsageError(finding.message + _("。") + finding.hint)
     except BaseException:
         # A half-written village would block the next attempt.
         for folder in folders:

@@ -41,5 +41,5 @@ def owners(form: str | None, root: Path, output: Path | None) -> None:
     listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:
-        warn(_("名单里的这些地方在 content 里没有：{places}").format(places="、".join(unknown)))
+        warn(_("名单里的这些地方在 content 里没有：{places}").format(places=_("、").join(unknown)))
         raise SystemExit(1)

@@ -120,7 +120,7 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     for table in records.reread:
         totals = zip((_("收入"), _("支出"), _("金额")), table.logged, table.now, strict=True)
         changes = (f"{name} {before:,.2f} → {now:,.2f}" for name, before, now in totals if before != now)
-        yield f"  {table.path} {_('，').join(changes)}"
+        yield "  " + table.path + " " + _("，").join(changes)
     if records.doubts:
         yield _("这些表照原样公开，网页上会注明有疑问的行，请村里核对：")
     for doubt in records.doubts:

@@ -207,7 +207,7 @@ def _purge_request(
 ) -> PurgeRequest:
     missing = [name for name, text in (("--kind", kind), ("--role", role), ("--reason", reason)) if not text]
     if missing:
-        raise PurgeRefusedError(_("请写明 {options}，要写进记录").format(options="、".join(missing)))
+        raise PurgeRefusedError(_("请写明 {options}，要写进记录").format(options=_("、").join(missing)))
     assert kind and role and reason
     statement = f"{role}\n{reason}"
     if patterns.occur_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
@@ -237,14 +237,16 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
     if matches.loose:
         yield "  " + _("不在任何分支上、但仍留在仓库里的旧内容：{count} 处").format(count=matches.loose)
     if matches.notes:
-        yield "  " + _("git 自己的文件：{files}").format(files="、".join(matches.notes))
+        yield "  " + _("git 自己的文件：{files}").format(files=_("、").join(matches.notes))
     if matches.chained:
         line = _(
             "公开日志或以前的清除记录里也有（文件名、账号或清除的原因），改了就无法核对，所以不改：{files}"
         )
-        yield "  " + line.format(files="、".join(matches.chained))
+        yield "  " + line.format(files=_("、").join(matches.chained))
     if matches.shared:
-        yield "  " + _("与要移除的文件内容相同、会留下来的：{files}").format(files="、".join(matches.shared))
+        yield "  " + _("与要移除的文件内容相同、会留下来的：{files}").format(
+            files=_("、").join(matches.shared)
+        )
     yield from _unread_lines(matches)
 
 
@@ -258,7 +260,7 @@ def _path_lines(locations: Mapping[str, tuple[str, ...]], heading: str) -> Itera
 def _unread_lines(matches: SearchResult) -> Iterator[str]:
     if matches.unread:
         yield _("无法检查，请人工核对，有问题的用 --file 移除：{files}").format(
-            files="、".join(matches.unread)
+            files=_("、").join(matches.unread)
         )
 
 

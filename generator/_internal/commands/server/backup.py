@@ -15,7 +15,7 @@ import click
 
 from generator._internal.commands.terminal import say, warn
 from generator._internal.git.remote.push_outcome import NOT_BACKED_UP
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts
 from generator._internal.model.finding import HaltError, SetupError
 from generator._internal.programs.restic import local_folder, without_password
 from generator._internal.programs.server_user import give_folders, owner_of, run_as, would_leave_root_files
@@ -99,10 +99,10 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
             "下面 {count} 张票据图像损坏了，没有进这次的备份。cunwu check 说明是哪一行的："
             "请重新附上，或在 {days} 天内从以前的备份取回"
         )
-        warn("\n  ".join((text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)))
+        warn(join_texts("\n  ", (text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)))
     say(read_back_text(done.parts))
     for diagnosis in former_readings(state):
-        warn(f"{diagnosis.message}。{diagnosis.advice}")
+        warn(diagnosis.message + _("。") + diagnosis.advice)
 
 
 def back_up_as_owner(repository: Path, destination: str) -> None:

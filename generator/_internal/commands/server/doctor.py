@@ -19,7 +19,7 @@ from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.git.queries import stored_setting
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts
 from generator._internal.model.publication_log import CHINA
 from generator._internal.programs.server_user import owner_of, run_as
 from generator._internal.scaffold.template_files import PUBLISH_SCRIPT
@@ -85,8 +85,8 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
         say(json.dumps(report, ensure_ascii=False, indent=1))
     else:
         for reading in readings:
-            line = "。".join(text for text in (reading.message, reading.advice) if text)
-            say(f"{_(_HEALTH_LABELS[reading.state])}  {line}")
+            line = join_texts("。", (text for text in (reading.message, reading.advice) if text))
+            say(_(_HEALTH_LABELS[reading.state]) + "  " + line)
     if not is_good:
         raise SystemExit(1)
 

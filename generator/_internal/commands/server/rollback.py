@@ -88,7 +88,7 @@ def rollback(
     if result.withdrawal.lists:
         say(
             _("公示期已满的名单 {count} 份没有照原样放回去，换成了期满以后的样子：{villages}").format(
-                count=result.withdrawal.lists, villages="、".join(result.withdrawal.villages)
+                count=result.withdrawal.lists, villages=_("、").join(result.withdrawal.villages)
             )
         )
     print_publication(result.publication)

@@ -234,7 +234,7 @@ def _checked(section: Section, key: str, item: DisclosureItem, rows: RowChoice, 
         if operation and operation not in allowed:
             problem = _("「{key}」不能算 {operation}；这里可以写：{allowed}")
             section.fail(
-                problem.format(key=name, operation=operation, allowed="、".join(allowed) or "-"), key
+                problem.format(key=name, operation=operation, allowed=_("、").join(allowed) or "-"), key
             )
     return text
 

@@ -118,7 +118,7 @@ def _require_known(disclosure: RequiredDisclosure, entry: Section, catalogue: Ca
     item_names = {*catalogue.versions, catalogue.register.name}
     missing = [item for item in disclosure.items if item not in item_names]
     if missing or not disclosure.items:
-        entry.fail(_("没有公开项目「{item}」").format(item="、".join(missing)), "items")
+        entry.fail(_("没有公开项目「{item}」").format(item=_("、").join(missing)), "items")
     booked = {word for item in disclosure.items for word in _categories(item, catalogue)}
     for category in disclosure.categories:
         if category not in booked:
@@ -198,5 +198,5 @@ def _names_at(entry: Section, key: str, accounts: Mapping[str, Account]) -> tupl
     codes = entry.texts(key)
     unknown = [code for code in codes if code not in accounts]
     if unknown or not codes:
-        entry.fail(_("没有科目「{code}」").format(code="、".join(unknown)), key)
+        entry.fail(_("没有科目「{code}」").format(code=_("、").join(unknown)), key)
     return tuple(accounts[code].name for code in codes)

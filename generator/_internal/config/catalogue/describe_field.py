@@ -16,9 +16,9 @@ def form_comment(field: Field) -> str:
     """Return the comment that a blank form has beside a field, or ""."""
     notes = [_(REQUIRED)] if field.is_required else []
     if field.words:
-        notes.append(_(EXAMPLE).format(example="、".join(field.words)))
+        notes.append(_(EXAMPLE).format(example=_("、").join(field.words)))
     elif "enum" in field.constraints:
-        notes.append(_(ALLOWED).format(allowed="、".join(field.constraints["enum"])))
+        notes.append(_(ALLOWED).format(allowed=_("、").join(field.constraints["enum"])))
     elif field.example:
         notes.append(_(EXAMPLE).format(example=field.example))
     return f"# {'，'.join(notes)}" if notes else ""

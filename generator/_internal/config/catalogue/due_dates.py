@@ -143,7 +143,7 @@ def _read(root: Path, name: str) -> Profile:
     rules = dict(_rules(due))
     for cadence in rules:
         if cadence not in CADENCES:
-            due.fail(_("只能写：{allowed}").format(allowed="、".join(CADENCES)), cadence)
+            due.fail(_("只能写：{allowed}").format(allowed=_("、").join(CADENCES)), cadence)
     items = dict(_rules(section.section("items")))
     section.close()
     return Profile(title, rules, items, 0, section.file)

@@ -330,7 +330,7 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
         }
         if len(owners) == 1:
             return owners.pop()
-    return CellProblem("cell-enum", text, {"allowed": "、".join(allowed)})
+    return CellProblem("cell-enum", text, {"allowed": _("、").join(allowed)})
 
 
 def tidy(text: str) -> str:

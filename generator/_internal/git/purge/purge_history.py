@@ -113,11 +113,11 @@ def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
 def require_reachable(found: SearchResult) -> None:
     """Raise PurgeRefusedError if a value is inside a packed file, or a named file never existed."""
     if found.missing:
-        raise PurgeRefusedError(_("历史中没有这个文件：{paths}").format(paths="、".join(found.missing)))
+        raise PurgeRefusedError(_("历史中没有这个文件：{paths}").format(paths=_("、").join(found.missing)))
     if found.packed:
         raise PurgeRefusedError(
             _("下列文件是压缩或二进制的，改不了其中的字，只能整个移除，请各加一项 --file：{paths}").format(
-                paths="、".join(found.packed)
+                paths=_("、").join(found.packed)
             )
         )
 

@@ -32,7 +32,7 @@ def catch_up(repo_root: Path, theirs: str) -> None:
             arguments, theirs = ("rebase", "--quiet", "--onto", theirs), last_saved
     result = try_git(repo_root, *author_options(repo_root), *arguments, theirs)
     if result.returncode:
-        conflicts = "、".join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
+        conflicts = _("、").join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
         if conflicts:
             try_git(repo_root, arguments[0], "--abort")
         raise HaltError(

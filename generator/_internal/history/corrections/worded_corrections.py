@@ -148,7 +148,7 @@ def _title_of(located: CountyCorrection) -> str:
     """Return the title of the corrected record, with its village where that village no longer exists."""
     subject = located.correction.subject
     is_of_village = subject.village == located.village.folder or subject.item is None
-    return record_title(located.correction) if is_of_village else f"{subject.village} {subject.title}"
+    return record_title(located.correction) if is_of_village else subject.village + " " + subject.title
 
 
 def _rows(correction: Correction, word_rows: _WordRows, *, has_more: bool) -> Iterator[str]:

@@ -105,7 +105,7 @@ def asked_row_log(
     if row and not lives:
         if all(one.item is not None and one.item.is_private for one in asked):
             raise UnknownRowError(_("名单不逐行留历史；不写哪一行，可以看户数和合计的变动"))
-        where = f"{village.name} {asked[0].title}" if len(asked) == 1 else village.name
+        where = village.name + " " + asked[0].title if len(asked) == 1 else village.name
         missing = _("{where}的版本历史里没有「{row}」").format(where=where, row=redact_text("".join(row)))
         raise UnknownRowError(_("；").join((missing, *notes)))
     offices = office_lines([contact.phone for contact in village.contacts])
@@ -217,7 +217,7 @@ def _row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set
     lead = life.schema.name_of("lead") or ""
     return {
         "file": subject.path,
-        "title": f"{village.name} {subject.title}",
+        "title": village.name + " " + subject.title,
         "part": life.part,
         "row": " ".join(map(shown, life.key, life.schema.primary_key)),
         "label": "" if lead in life.schema.primary_key else shown(life.last.get(lead, ""), lead),

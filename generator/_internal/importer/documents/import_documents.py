@@ -45,6 +45,7 @@ from generator._internal.importer.recognise.identity.table_identity import Count
 from generator._internal.importer.write.import_target import ImportState, is_outside
 from generator._internal.importer.write.masked_wording import masked_finding
 from generator._internal.importer.write.register_entry import open_finding, register_line_text, register_path
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -177,7 +178,7 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     overrides = {key: text for key, text in overrides.items() if key not in dropped}
     unknown = next((key for key in overrides if _form_name(item, key) is None), None)
     if unknown is not None:
-        names = "、".join([*(column.name for column in item.schema.fields), *item.parts])
+        names = _("、").join([*(column.name for column in item.schema.fields), *item.parts])
         return refusal("document-field-unknown", item=item.title, name=unknown, names=names)
     stated = requested.period or recognised.period or period_named(file, blocks)
     fields = with_closing_day(

@@ -12,7 +12,7 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.prove.verdict import GivenFigure, TableSums, Witness, money
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import DraftRegisterLine
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.finding import Finding, Place
 from generator._internal.tables.cell_findings import CellFinding
 
@@ -44,7 +44,7 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
     """Return a table's line of the register with the reasons for its differences."""
     control_figures = (sums.given for sums in table.verdict.tallies if sums.differs)
     reasons = dict.fromkeys(given.reason for given in control_figures if given and given.is_registered)
-    text = _("未达账项：{reason}").format(reason="；".join(reasons))
+    text = _("未达账项：{reason}").format(reason=join_texts("；", reasons))
     if not reasons or "说明" in entry.missing:
         return entry
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)

@@ -299,9 +299,9 @@ def _find_cell(
         return outcome, _Cell(rows, index)
     index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
     if index is None or len(location.key) != len(schema.primary_key):
-        column = "、".join(schema.primary_key)
+        column = _("、").join(schema.primary_key)
         example = rows.cell(0, schema.primary_key[0]) if rows.rows and schema.primary_key else ""
-        key = "、".join(map(mask_digits, location.key))
+        key = _("、").join(map(mask_digits, location.key))
         return refused("attach-row", column=column, key=key, example=example)
     return outcome, _Cell(rows, index)
 

@@ -24,7 +24,7 @@ from generator._internal.formats.ocr.reader import reads_codes
 from generator._internal.importer.receipts.read_invoices import UploadedFile, numbers_of, with_invoices
 from generator._internal.importer.receipts.receipt_changes import key_of, row_words
 from generator._internal.importer.write.table_csv import parse_table_rows
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
@@ -90,7 +90,7 @@ def described(invoice: Invoice) -> str:
     elif invoice.net is not None:
         amount = _("不含税 {amount} 元").format(amount=money(invoice.net))
     number = _("发票尾号 {number}").format(number=invoice.short_number)
-    return " · ".join((number, str(invoice.day or _("日期不明")), amount))
+    return join_texts(" · ", (number, str(invoice.day or _("日期不明")), amount))
 
 
 def payments_in(

@@ -11,6 +11,7 @@ from generator._internal.formats.cells.grid import cell_name
 from generator._internal.formats.invoices.invoice import Invoice
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import path_of
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
@@ -105,7 +106,9 @@ def with_new_receipts(
             findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))
     for row_changes in lost.values():
         if _apply_changes("", row_changes):
-            gone = Finding.of("sheet-receipts-gone", Place(display_path), key="、".join(row_changes[-1].key))
+            gone = Finding.of(
+                "sheet-receipts-gone", Place(display_path), key=_("、").join(row_changes[-1].key)
+            )
             findings.append(CellFinding(gone, draft.sheet))
     return replace(draft, records=tuple(records)), findings
 

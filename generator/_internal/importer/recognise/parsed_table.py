@@ -20,6 +20,7 @@ from generator._internal.importer.recognise.filling.number_records import (
     numbered_records,
 )
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
+from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period, stem_of
@@ -131,7 +132,7 @@ def drafts_of(
             villages[village.slug], periods[period.text] = village, period
             groups.setdefault((village.slug, period.text), []).append(record)
     if len(periods) > 1 or (origin.time.period is None and periods):
-        titles = "、".join(periods[text].title for text in sorted(periods))
+        titles = _("、").join(periods[text].title for text in sorted(periods))
         findings.append(reporter.finding("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:

@@ -58,7 +58,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
     names = [grid.name for grid in workbook.grids]
     if given.sheet and given.sheet not in names:
         reporter = FindingFactory(workbook.file, given.sheet, context.hides)
-        result.findings.append(reporter.finding("sheet-absent", names="、".join(names)))
+        result.findings.append(reporter.finding("sheet-absent", names=_("、").join(names)))
         return result
     for grid in workbook.grids:
         reporter = FindingFactory(workbook.file, grid.name, context.hides)
@@ -86,7 +86,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
-        likely = "、".join(likely_items(county_index, grid, village)) or _("看不出来")
+        likely = _("、").join(likely_items(county_index, grid, village)) or _("看不出来")
         facts: dict[str, Any] = {"items": likely, **error.facts}
         result.findings.append(sheet.reporter.finding(error.code, **facts))
         return
@@ -117,7 +117,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
             result.findings.append(sheet.reporter.finding(error.code, row, **message_args))
         return
     if not headings:
-        names = "、".join(column.name for column in latest.schema.filled_in)
+        names = _("、").join(column.name for column in latest.schema.filled_in)
         result.findings.append(
             sheet.reporter.finding("sheet-header-absent", item=latest.title, columns=names)
         )

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 
 from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator._internal.importer.import_results import ImportedDocument, ImportedTable
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts, translate_term
 from generator._internal.records.document_yaml import given_name, rows_of
 
 _STATES = {
@@ -67,7 +67,7 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
     for document in documents:
         table, draft = document.table, document.table.draft
         text = _((_DRY_STATES if is_dry else _STATES)[table.state]).format(path=table.target.display_path)
-        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         yield _("{title}：{text}").format(title=title, text=text)
         for name, text in _printable_fields(document).items():
             if "." not in name:

@@ -27,7 +27,7 @@ from generator._internal.importer.reports.document_report import (
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.register_entry import proposed_line
 from generator._internal.importer.write.table_csv import Row
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
@@ -130,7 +130,7 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     for imported in report.placed:
         words = _DRY_STATES if is_dry and imported.state in _DRY_STATES else _STATES
         draft = imported.draft
-        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         text = _(words[imported.state]).format(path=imported.target.display_path, rows=len(draft.records))
         yield _("{title}：{text}").format(title=title, text=text)
         if imported.state in ("different", "replaced"):
@@ -142,7 +142,9 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
     for following in report.following:
         yield from () if following.is_registered else _register_lines(report, following)
     for empty in report.nothing:
-        title = f"{empty.draft.village.name} {empty.draft.item.title} {empty.draft.period.title}"
+        title = join_texts(
+            " ", (empty.draft.village.name, translate_term(empty.draft.item.title), empty.draft.period.title)
+        )
         yield _("{title}：{text}").format(title=title, text=_("本期无"))
         yield from _register_lines(report, empty)
     errors = sum(1 for _file, finding in findings if finding.finding.is_error)
@@ -223,7 +225,7 @@ def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
         if locations[0].isdigit():
             listed = _("第 {rows} 行").format(rows=_ranges(sorted(set(map(int, locations)))))
         else:
-            listed = "、".join(location for location in locations if location)
+            listed = join_texts("、", (location for location in locations if location))
         yield "  " + _("未收 {sheet} {where}：{why}").format(sheet=sheet, where=listed, why=why)
 
 
@@ -235,7 +237,7 @@ def _ranges(rows: Sequence[int]) -> str:
             runs[-1] = [runs[-1][0], row]
         else:
             runs.append([row])
-    return "、".join("–".join(map(str, run)) for run in runs)
+    return join_texts("、", ("–".join(map(str, run)) for run in runs))
 
 
 def _difference_lines(imported: ImportedTable) -> Iterator[str]:
@@ -247,7 +249,7 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     def row_text(row: Row) -> str:
         keys = schema.primary_key or (names[0],)
         if imported.draft.item.is_private:
-            return "，".join(row[names.index(key)] for key in keys)
+            return join_texts("，", (row[names.index(key)] for key in keys))
         return ",".join(row)
 
     for sign, rows in (("+", changes.added), ("-", changes.removed)):
@@ -257,10 +259,10 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     for before, after in changes.changed[:_MAX_ROWS_LISTED]:
         columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
         if imported.draft.item.is_private:
-            yield "  ~ " + row_text(after) + "：" + "、".join(columns)
+            yield "  ~ " + row_text(after) + "：" + join_texts("、", columns)
         else:
             pairs = zip(names, before, after, strict=True)
-            yield "  ~ " + "，".join(f"{name} {old}→{new}" for name, old, new in pairs if old != new)
+            yield "  ~ " + join_texts("，", (f"{name} {old}→{new}" for name, old, new in pairs if old != new))
     if len(changes.changed) > _MAX_ROWS_LISTED:
         yield "  " + _("{sign} 还有 {count} 行").format(
             sign="~", count=len(changes.changed) - _MAX_ROWS_LISTED
@@ -295,14 +297,14 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         else:
             text = _("跟着改了 {path}，{rows} 行的结余或合计")
         draft = table.draft
-        title = f"{draft.village.name} {draft.item.title} {draft.period.title}"
+        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
         yield _("{title}：{text}").format(title=title, text=text)
         if table.is_registered:
             yield "  " + _("公开登记簿：{line}").format(line=table.register)
         elif table.entry is not None and table.entry.is_demanded:
             text = _("请在公开登记簿补一行，写上{missing}：{line}")
-            yield "  " + text.format(missing="、".join(table.entry.missing), line=table.register)
+            yield "  " + text.format(missing=join_texts("、", table.entry.missing), line=table.register)
 
 
 def _changed_row_count(table: ImportedTable) -> int:

@@ -75,7 +75,7 @@ def follow_corrections(
 
 def _all_changes(tables: Sequence[CarriedTable]) -> str:
     """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
-    rest = "、".join(table.resource.title for table in tables[1:])
+    rest = _("、").join(table.resource.title for table in tables[1:])
     text = _("{change}；这些也跟着改：{rest}") if rest else "{change}"
     return text.format(change=change_text(tables[0]), rest=rest)
 
@@ -109,7 +109,7 @@ def _table_to_hold(
     if found.carried and not replaces:
         first = found.carried[0]
         causes = _causes(first.resource, changed)
-        titles = "、".join(carried.resource.title for carried in found.carried)
+        titles = _("、").join(carried.resource.title for carried in found.carried)
         causes[-1].report(
             "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
         )

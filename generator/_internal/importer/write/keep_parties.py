@@ -14,6 +14,7 @@ from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.receipt_changes import moved_finding
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile, is_outside
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Package
@@ -110,10 +111,10 @@ def keep_parties(
     if personal:
         say("sheet-parties-number", count=personal)
     if rows := _repeating(draft, named):
-        say("sheet-parties-public", count=len(rows), rows="、".join(map(str, rows[:_MOST_NAMED])))
+        say("sheet-parties-public", count=len(rows), rows=_("、").join(map(str, rows[:_MOST_NAMED])))
     stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
     if columns and stayed:
-        say("sheet-parties-stayed", columns="、".join(HEADER[4 + at] for at in sorted(stayed)))
+        say("sheet-parties-stayed", columns=_("、").join(HEADER[4 + at] for at in sorted(stayed)))
     if (named, []) == fit_lines(lines or [], keys):
         return
     overwrites = sum(

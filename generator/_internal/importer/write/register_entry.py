@@ -121,7 +121,7 @@ def _csv_line(cells: Iterable[str]) -> str:
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
     """Return the finding that proposes a line and names its missing columns."""
-    missing = "、".join(entry.missing)
+    missing = _("、").join(entry.missing)
     return Finding.of(
         "sheet-register-open", Place(path), missing=missing, path=path, line=register_line_text(entry)
     )

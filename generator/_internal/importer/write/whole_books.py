@@ -18,6 +18,7 @@ from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState
 from generator._internal.importer.write.stored_rows import stored_rows
+from generator._internal.messages import _
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
@@ -82,7 +83,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     elif table.target.state == ImportState.DIFFERENT and (
         lost := _lost(draft, _read_stored_rows(path, draft, config))
     ):
-        part = "、".join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
+        part = _("、").join(dict.fromkeys(" ".join((*move.series, move.side)) for move in lost))
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
         return Finding.of("sheet-part-lost", Place(table.file), **facts)
     return None
@@ -126,7 +127,7 @@ def _matching_old_entries(old: Iterable[_Transaction], new: Iterable[_Transactio
 
 
 def _twice(table: ImportedTable, rows: Sequence[Cells], other: str) -> Finding:
-    account = "、".join(" ".join(series) for series in sorted(_shared_accounts(table.draft, rows)))
+    account = _("、").join(" ".join(series) for series in sorted(_shared_accounts(table.draft, rows)))
     facts = {"period": table.draft.period.title, "account": account, "other": other}
     return Finding.of("sheet-account-twice", Place(table.file), **facts)
 

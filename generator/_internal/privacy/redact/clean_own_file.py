@@ -6,7 +6,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from generator._internal.formats.text_piece import Limits
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, _, join_texts
 from generator._internal.model.finding import SetupError
 from generator._internal.privacy.redact.receipt_format import PDF, ReceiptRejectedError, form_of
 
@@ -25,7 +25,9 @@ def shown_content(path: Path) -> bytes:
         return _cleaned(content, form)
     except ReceiptRejectedError as error:
         wording = WORDING[error.code]
-        problem = "。".join(_(text).format_map(error.facts) for text in (wording.message, wording.hint))
+        problem = join_texts(
+            "。", (_(text).format_map(error.facts) for text in (wording.message, wording.hint))
+        )
         raise SetupError(problem, file=path.name) from None
 
 

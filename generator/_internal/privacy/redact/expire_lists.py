@@ -78,7 +78,7 @@ def write_commitment(
     )
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_bytes(commitment_text(commitment).encode())
-    return CommittedList(f"{village.name} {resource.title}", config.display_path(path), commitment.rows)
+    return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
 
 def expire_lists(
@@ -98,7 +98,7 @@ def expire_lists(
                 continue
             for suffix in () if keeps_files else (Path(resource.path).suffix, SALT_SUFFIX):
                 _private_file(config, village, resource, suffix).unlink()
-            title = f"{village.name} {resource.title}"
+            title = village.name + " " + resource.title
             yield DeletedList(title, resource.path, len(resource.table), until)
 
 

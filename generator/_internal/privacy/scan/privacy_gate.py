@@ -200,7 +200,7 @@ def finding_of(leak: Leak) -> Finding:
     """Return a leak as a finding: its location, its kind, what to do; never the value."""
     wording = WORDING[f"private-{leak.kind}"]
     place = Place(leak.file, leak.line, leak.cell or leak.column)
-    message = f"{describe_location(leak.sheet, leak.where)}{_(wording.message)}"
+    message = describe_location(leak.sheet, leak.where) + _(wording.message)
     hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
     return Finding(f"private-{leak.kind}", place, message, _(hint), leak.severity)
 

@@ -178,7 +178,7 @@ def _choose_release(
         origin, is_same = _original_line(served, log), site_comparison(config)
         older = (folder for folder in others if log_line_number(folder) < origin)
         others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
-    available = "、".join(str(log_line_number(folder)) for folder in others)
+    available = _("、").join(str(log_line_number(folder)) for folder in others)
     chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
     if chosen is None and available:
         raise SetupError(

@@ -114,7 +114,7 @@ def _count_and_paths(root: Path, paths: Sequence[str]) -> dict[str, object]:
     listed = (path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
     return {
         "count": len(paths),
-        "paths": "、".join(listed) + "……" * (len(paths) > _MAX_PATHS_LISTED),
+        "paths": _("、").join(listed) + "……" * (len(paths) > _MAX_PATHS_LISTED),
     }
 
 

@@ -83,7 +83,7 @@ def _last_aspects(entries: Sequence[LogEntry]) -> dict[str, tuple[str, LogEntry]
 
 def _with_log_line(subject: str, entry: LogEntry, key: str) -> str:
     pushers = [name.partition(":")[2] for name in entry.by.get(key, "").split(",") if ":" in name]
-    when = "，".join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
+    when = _("，").join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
     return _("{what}：日志第 {number} 条（{when}）").format(what=subject, number=entry.number, when=when)
 
 

@@ -41,7 +41,7 @@ def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSn
     facts = {"place": without_password(restic.place), "names": names or "0"}
     if not name and (damaged := restic.unreadable()):
         text = _("{place} 里的备份 {damaged} 坏了，它可能是最新的。请用 --snapshot 选一份好的：{names}")
-        raise SetupError(text.format(damaged="、".join(name[:8] for name in damaged), **facts))
+        raise SetupError(text.format(damaged=_("、").join(name[:8] for name in damaged), **facts))
     if not named:
         raise SetupError(_("{place} 里没有这样的备份。有的是：{names}").format(**facts))
     if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
@@ -140,7 +140,7 @@ def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
         return
     if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):
         text = _("这些等待审核的名单没有取回，因为它们要改的名单已经不同了，请重新交：{paths}")
-        yield text.format(paths="、".join(paths))
+        yield text.format(paths=_("、").join(paths))
 
 
 def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:

@@ -164,7 +164,7 @@ def _inspect_village(
     if not patterns.values:
         return [], errors, []
     unseen = [
-        f"{village.name} {obligation.resource.title}"
+        village.name + " " + obligation.resource.title
         for obligation in village_data.checked_village.obligations
         if obligation.resource is not None and obligation.resource.is_forgotten and is_on_display(obligation)
     ]

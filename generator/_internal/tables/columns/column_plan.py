@@ -193,7 +193,7 @@ class BlockDraft:
 
     def ask_for_field(self, label: HeadingLabel) -> None:
         """Ask which of the item's fields a column is."""
-        names = "、".join(column.name for column in self.vocabulary.schema.fields)
+        names = _("、").join(column.name for column in self.vocabulary.schema.fields)
         self.ask("sheet-heading-unknown", label, columns=names)
 
     def compare_unit(self, label: HeadingLabel, column: Field) -> None:

@@ -66,13 +66,13 @@ def extra_findings(
         elif meant := next((field for field in absent if _is_slip_for(word, texts, field)), None):
             yield Finding.of("key-unknown", extra.place, key=extra.shown, known=meant.name)
         elif holds := _bearing(name, texts, schema):
-            columns = "、".join(field.name for field in schema.columns_of(present))
+            columns = _("、").join(field.name for field in schema.columns_of(present))
             yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
         elif not _is_for_filing(name):
             left_off.append(extra)
     if left_off:
         names = list(dict.fromkeys(extra.shown for extra in left_off))
-        listed = "、".join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
+        listed = _("、").join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
         yield Finding.of("extra-unshown", left_off[0].place, names=listed)
 
 

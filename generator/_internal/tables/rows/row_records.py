@@ -226,7 +226,7 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
     if block.column_of(measure) is None and unit in allowed:
         cells[measure] = unit
     if unit and unit != cells[measure]:
-        message_args = {"unit": unit, "expected": cells[measure] or "、".join(allowed)}
+        message_args = {"unit": unit, "expected": cells[measure] or _("、").join(allowed)}
         cells[column.field.name] = odd_cell(
             context, CellProblem("sheet-cell-unit", text, message_args), row, column
         )
@@ -276,7 +276,7 @@ def opening_record(
     if filled:
         problems = (
             *problems,
-            context.reporter.finding("sheet-opening", record.row, columns="、".join(filled)),
+            context.reporter.finding("sheet-opening", record.row, columns=_("、").join(filled)),
         )
     return replace(record, cells=cells, is_opening=True), problems
 

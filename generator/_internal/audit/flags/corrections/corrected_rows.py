@@ -16,7 +16,7 @@ from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import largest_of, weight_of
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.table_diff import RowAt
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import ROLE
 
@@ -133,4 +133,4 @@ def _naming(table: TableChange, cells: tuple[tuple[str, str], ...]) -> Iterator[
         if field.role in ("date", "lead") or (name in table.difference.key and not text.isdecimal()):
             yield text
         elif field.unit.endswith("元") and not field.is_derived:
-            yield f"{translate_term(name)} {text} {translate_term(field.unit)}"
+            yield join_texts(" ", (translate_term(name), text, translate_term(field.unit)))

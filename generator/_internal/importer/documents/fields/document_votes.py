@@ -208,7 +208,7 @@ def take_seats(reading: DocumentReading) -> None:
     inferred = [post for _round, post in posts if post not in stated and post in elected]
     if inferred:
         message = _("没有写明应选几人的职务，先按当选的人数填了：{posts}。请核对")
-        reading.notes.append(message.format(posts="、".join(inferred)))
+        reading.notes.append(message.format(posts=_("、").join(inferred)))
     for number, (round_, post) in enumerate(posts):
         counts = stated.get(post, {elected.get(post, "")})
         row = {"round": round_, "post": post, "seats": next(iter(counts)) if len(counts) == 1 else ""}

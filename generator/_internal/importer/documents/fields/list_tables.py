@@ -76,7 +76,7 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
         and index not in known
         and normalise_label("".join(headings[index : index + 1])) not in _SERIAL
     }
-    doubt = _("「{columns}」这几列没有可以填的格子").format(columns="、".join(unmapped.values()))
+    doubt = _("「{columns}」这几列没有可以填的格子").format(columns=_("、").join(unmapped.values()))
     reading.dispositions[first + start] = (OPEN, doubt) if unmapped else (UNDERSTOOD, _("表头"))
     for number, row in enumerate(table.rows[start + 1 :], start + 1):
         if row == headings:

@@ -15,7 +15,7 @@ from generator._internal.formats.office.text_blocks import (
 from generator._internal.formats.office.word_body import BODY, read_word_body
 from generator._internal.formats.office.zip_reader import UnpackError, ZipMembers
 from generator._internal.formats.text_piece import Limits
-from generator._internal.messages import WordedError, _
+from generator._internal.messages import WordedError, _, join_texts
 from generator._internal.records.prose.markdown_lines import markdown_lines
 from generator._internal.workbooks.open_file import open_workbook
 
@@ -67,7 +67,7 @@ def _text_blocks(text: str) -> Iterator[Block]:
 def _sheet_blocks(name: str, content: bytes, sheet: str) -> Iterator[Block]:
     workbook, findings = open_workbook(content, name)
     if not workbook.grids:
-        reasons = "；".join(finding.finding.message for finding in findings)
+        reasons = join_texts("；", (finding.finding.message for finding in findings))
         raise SourceError(_("「{name}」打不开：{said}").format(name=name, said=reasons))
     for grid in workbook.grids:
         if grid.is_hidden and not sheet:

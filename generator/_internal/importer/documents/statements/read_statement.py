@@ -112,7 +112,7 @@ def take_statement(
     period = _take_titles(reading, above)
     columns = {column for side in sides for column in side.kinds.values()}
     if len(units) > 1 and not all(side.has_units for side in sides):
-        doubt(reading, heading_rows[0], _("写了几种单位：{units}").format(units="、".join(sorted(units))))
+        doubt(reading, heading_rows[0], _("写了几种单位：{units}").format(units=_("、").join(sorted(units))))
     elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
         doubt(reading, heading_rows[0], _("这是{period}的报表，不是全年的").format(period=period.title))
     elif kind == INCOME:

@@ -112,7 +112,7 @@ def _read_column(
         text = f"{figure:f}{unit}" if not column.unit else None
         text = text or written(figure * _MU_PER_UNIT[unit] / _MU_PER_UNIT[expected], column)
         if text is None or len(units) > 1:
-            message_args = {"unit": "、".join(units), "column": column.name, "expected": expected}
+            message_args = {"unit": _("、").join(units), "column": column.name, "expected": expected}
             draft.say("sheet-unit", label, column.name, **message_args)
             return True
         other_units.add(unit)
@@ -121,6 +121,10 @@ def _read_column(
             draft.plan.cells[row, row_units[row][0]] = BLANK
     if other_units and column.unit:
         draft.say(
-            "sheet-area-converted", label, column.name, unit="、".join(sorted(other_units)), expected=expected
+            "sheet-area-converted",
+            label,
+            column.name,
+            unit=_("、").join(sorted(other_units)),
+            expected=expected,
         )
     return bool(other_units)

@@ -260,7 +260,7 @@ def _ask_meaning(draft: BlockDraft, label: HeadingLabel, column: Field, doubt: s
 
 
 def _ask_if_rate(draft: BlockDraft, label: HeadingLabel, column: Field, denominators: set[str]) -> None:
-    _ask_meaning(draft, label, column, _("是每{unit}的数").format(unit="、".join(sorted(denominators))))
+    _ask_meaning(draft, label, column, _("是每{unit}的数").format(unit=_("、").join(sorted(denominators))))
 
 
 def _check_product_units(draft: BlockDraft) -> None:

@@ -118,7 +118,7 @@ def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequen
 
 def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> None:
     """Ask once, at the second column: to take it or to leave it out are both answers."""
-    headings = "、".join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
+    headings = _("、").join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
     _keep(draft, column, matches[0], matches[2:])
     draft.ask("sheet-heading-twice", matches[1], column=column.name, headings=headings)
 

@@ -103,9 +103,9 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
         finding = sheet.reporter.finding(
             UNKNOWN_SCHEME,
             *((stated[0].row, stated[0].column) if stated else (None, None)),
-            name=replace(sheet.reporter, hides_all=is_personal).shown("、".join(sorted(names)) or name),
+            name=replace(sheet.reporter, hides_all=is_personal).shown(_("、").join(sorted(names)) or name),
             item=item.title,
-            known="、".join(item.schemes.values()),
+            known=_("、").join(item.schemes.values()),
             schema=item.source,
         )
         findings = (*_without_column_reminder(draft, stated).findings, finding)

@@ -18,6 +18,7 @@ from generator._internal.formats.cells.title_dates import (
     times_of,
     written_time,
 )
+from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
@@ -154,7 +155,7 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
         if len(found) == 1:
             return next(iter(found))
         if found:
-            titles = "、".join(county_index.items[name][-1].title for name, _slug in sorted(found))
+            titles = _("、").join(county_index.items[name][-1].title for name, _slug in sorted(found))
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
     raise UnidentifiedTableError("sheet-item-unknown")
 
@@ -172,7 +173,7 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
             found = [village for village in found if village == usual or village.name != usual.name]
         if chosen is None and len(found) > 1:
             names = distinct_names(found, county_index.townships).values()
-            raise UnidentifiedTableError("sheet-village-several", names="、".join(names))
+            raise UnidentifiedTableError("sheet-village-several", names=_("、").join(names))
         if chosen is None:
             chosen = found[0] if found else None
         elif _contradicts(found, chosen):
