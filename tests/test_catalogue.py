@@ -76,7 +76,7 @@ _DATA_MODULES = {
     "site/answers/ledger_payments.py",
     "site/village/thing_finder.py",
     "site/village/thing_states.py",
-    "desk/submissions/revert_balances.py",
+    "desk/submissions/revert_files.py",
     "config/catalogue/regex_safety.py",
     "config/catalogue/forbidden_columns.py",
     "config/catalogue/schemas.py",

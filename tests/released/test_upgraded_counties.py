@@ -139,11 +139,9 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
 def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
     supervisor = desk.browser()
     supervisor.sign_in("supervisor")
-    (address,) = set(re.findall(r'href="(/done/\w+)#\w+">去签字', supervisor.get("/").html))
-    asked = supervisor.get(address)
-    days = {name: asked.field(name) for name in ("posted_from", "posted_to", "place")}
+    (address,) = set(re.findall(r'href="(/review/\w+)">去签字', supervisor.get("/").html))
 
-    supervisor.follow(supervisor.post(f"{address}/posting", days | {"passphrase": PASSWORD}))
+    supervisor.follow(supervisor.post(address, {"passphrase": PASSWORD}))
 
     register = (desk.context.root / VILLAGE / "publications.csv").read_text("utf-8")
     assert re.search(",2026-10,.*,2026-11-22,2026-12-07,村口公开栏,", register)

@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.desk.submissions.requests import revert_request
+from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
@@ -390,6 +392,40 @@ def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(c
     later = work_of(clerk.put_in("账.csv", ledger()))
     desk.context.clean_up()
     assert [clerk.get(url).status for url in (later, f"/done/{submission_slug(landed.name)}")] == [200, 200]
+
+
+def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(county: Publishing):
+    before, reviewer = on_server(county.lists, LIST_NAME), county.office.reviewers()[0]
+    landed = approved(county, county.shorter_list())
+    asked = county.office.ask(revert_request(landed, "报账员", "交错了", after(8)))
+    assert county.settle() == ""
+    raced = approved(county)
+    county.desk.sign_off(asked.name, reviewer)
+    county.push_by_hand(FINANCE, county.desk.read(FINANCE) + b"\n")
+
+    county.settle(20)
+
+    states = {one.name: one.state for one in county.office.submissions(kinds=EVERY_KIND)}
+    assert states == {landed.name: "landed", asked.name: "waiting", raced.name: "stale"}
+    assert on_server(county.lists, LIST_NAME) != before
+    county.desk.sign_off(asked.name, reviewer)
+    assert (county.settle(30), county.is_in_step()) == ("", True)
+    assert (county.submission(landed.name).state, on_server(county.lists, LIST_NAME)) == ("undone", before)
+
+
+def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
+    county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
+    landed = approved(county, county.desk.table(MICRO))
+    county.settle()
+    purge(county, county.keeper)
+    asked = county.office.ask(revert_request(landed, "报账员", VALUE, after(11)))
+    desk = Desk(county.desk.root, county.desk.home)
+
+    settled(desk)
+
+    assert VALUE not in county.desk.repo.git("log", "--all")
+    page = desk.person("clerk").get(f"/review/{submission_slug(asked.name)}")
+    assert re.search("撤回公开.*已退回：县里清除了个人信息", page.text)
 
 
 def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):

@@ -25,8 +25,7 @@ DEARER = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")
 
 
 def passed(clerk, supervisor, draft, **form: str) -> str:
-    hand_in(clerk, draft, **form)
-    address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+    address = supervisor.post(hand_in(clerk, draft, **form).onward, {"act": "pass", **SIGNED}).onward
     clerk.desk.wait(minutes=3)
     return str(address)
 
@@ -104,16 +103,15 @@ def test_a_revert_shows_the_totals_that_come_back_or_that_the_page_goes(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     first = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
     clerk.post(f"{first}/undo", {"reason": "交早了"})
-    assert re.search("撤回以后.*这一页从网上拿掉", supervisor.get(first).text)
-    assert f'href="{first}#revert"' in supervisor.get("/review").html
+    assert re.search("撤回以后.*这一页从网上拿掉", supervisor.get(waiting(supervisor)).text)
 
     second = passed(clerk, supervisor, clerk.put_in("账.csv", ledger(OPENING, INCOME, DEARER)), reason="抄错")
     clerk.post(f"{second}/undo", {"reason": "改错了"})
 
     assert re.search(
-        "现在.*614,603.18.*撤回以后.*614,703.18.*1300.00 → 1200.00.*同意撤回", supervisor.get(second).text
+        "现在.*614,603.18.*撤回以后.*614,703.18.*1300.00 → 1200.00.*同意撤回",
+        supervisor.get(waiting(supervisor)).text,
     )
-    assert re.findall(r'href="([^"]*)#revert"', supervisor.get("/review").html) == [second]
     assert "不能整份撤回" in supervisor.get(first).text
 
 
@@ -122,28 +120,25 @@ def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_retu
     register = county / VILLAGE / "publications.csv"
     past = {"posted_from": "2026-10-01", "posted_to": "2026-10-16", "place": ""}
 
-    warned = supervisor.post(
-        f"{address}/posting", past | SIGNED | {"told": supervisor.get(address).field("told")}
-    )
-    assert warned.status == 409
+    warned = supervisor.post(f"{address}/posting", past | {"look": supervisor.get(address).field("look")})
     assert re.search("比这一份通过的日子.*还早.*马上不再显示", warned.text)
-    supervisor.follow(supervisor.post(f"{address}/posting", past | SIGNED | {"told": warned.field("told")}))
-
-    clerk.post(f"{address}/undo", {"reason": "张贴日子填错"})
-    assert re.search(
-        f"撤回以后.*显示姓名，到 2026-12-27 为止.*加 1 行.*{person}", supervisor.get(address).text
+    supervisor.follow(
+        supervisor.post(f"{address}/posting", {name: warned.field(name) for name in past} | SIGNED)
     )
-    assert person not in clerk.get(address).html
+
+    revert = clerk.post(f"{address}/undo", {"reason": "张贴日子填错"}).onward
+    assert re.search(
+        f"撤回以后.*显示姓名，到 2026-12-27 为止.*加 1 行.*{person}", supervisor.get(revert).text
+    )
+    assert person not in clerk.get(revert).html
     clerk.post(f"{address}/dismiss", {"kind": "revert"})
 
     right = {"posted_from": "2026-10-18", "posted_to": "2026-12-08", "place": ""}
     clerk.post(f"{address}/ask-posting", right | {"again": clerk.get(address).field("again")})
     assert "张贴日期待签字" in supervisor.get("/").text
-    assert f'href="{address}#wall"' in supervisor.get("/review").html
-    page = supervisor.get(address)
-    assert re.search("2026-10-16.*2026-12-08.*显示姓名，到 2026-12-08 为止", page.text)
-    form = {name: page.field(name) for name in (*right, "again", "told")} | SIGNED
-    supervisor.follow(supervisor.post(f"{address}/posting", form))
+    page = supervisor.get(waiting(supervisor))
+    assert re.search("2026-12-08.*原来登记的.*2026-10-16.*显示姓名，到 2026-12-08 为止", page.text)
+    supervisor.follow(supervisor.post(waiting(supervisor), SIGNED))
 
     assert register.read_text("utf-8").endswith(",2026-10-18,2026-12-08,,多列了一户\n")
     assert git(county, "log", "-1", "--format=%s").startswith("重新登记张贴")

@@ -108,7 +108,7 @@ def test_a_month_that_followed_a_revert_can_be_posted(desk: Desk, county: Path):
         pages.append(supervisor.post(waiting(supervisor), APPROVE).onward)
         desk.wait(minutes=3)
     clerk.post(f"{pages[1]}/undo", {"reason": "改错了"})
-    assert re.search("2026年11月.*614,793.18.*撤回以后.*614,703.18", supervisor.get(pages[1]).text)
+    assert re.search("2026年11月.*614,793.18.*撤回以后.*614,703.18", supervisor.get(waiting(supervisor)).text)
     supervisor.follow(
         supervisor.post(f"{pages[1]}/sign-undo", APPROVE | {"reason": "改错了", "following": "1"})
     )
@@ -166,12 +166,12 @@ def test_the_public_page_names_all_who_prepared_a_merged_correction(desk: Desk, 
 def test_lapsed_days_of_posting_stay_lapsed_when_the_correction_is_reverted(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     for sheet in (ledger(), ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠"))):
-        hand_in(clerk, clerk.put_in("账.csv", sheet), reason="写全")
-        page = supervisor.post(waiting(supervisor), APPROVE).onward
+        handed = hand_in(clerk, clerk.put_in("账.csv", sheet), reason="写全")
+        page = supervisor.post(handed.onward, APPROVE).onward
         desk.wait(minutes=3)
         clerk.follow(clerk.post(f"{page}/ask-posting", DAYS))
 
     clerk.post(f"{page}/undo", {"reason": "改错了"})
     supervisor.follow(supervisor.post(f"{page}/sign-undo", APPROVE | {"reason": "改错了"}))
 
-    assert "等签字" not in supervisor.get("/").text
+    assert "现在没有等审核的" in supervisor.get("/review").text

@@ -312,14 +312,11 @@ def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: De
     assert clerk.post(f"{address}/ask-posting", DAYS | {"posted_to": "2026-10-01"}).status == 422
     clerk.follow(clerk.post(f"{address}/ask-posting", DAYS))
     supervisor.post(f"{address}/decline", {"kind": "posting"})
-    assert "监委会认为张贴日期有误" in banner(clerk)
+    assert "张贴登记被退回" in banner(clerk)
     clerk.post(f"{address}/ask-posting", DAYS)
     assert "2026-11-05" not in register.read_text("utf-8")
     assert "张贴日期待签字" in banner(supervisor)
-    page = supervisor.get(address)
-    supervisor.follow(
-        supervisor.post(f"{address}/posting", {name: page.field(name) for name in DAYS} | SIGNED)
-    )
+    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
 
     assert register.read_text("utf-8").endswith(",2026-10-20,2026-11-05,村委会公开栏,\n")
     assert banner(clerk) == "眼下没有等您办的 下面各村都办完了"

@@ -42,8 +42,8 @@ PROJECT = {
 
 
 def passed(clerk: Person, supervisor: Person, sheet: bytes, **form: str) -> str:
-    hand_in(clerk, clerk.put_in("账.csv", sheet), **form)
-    address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
+    handed = hand_in(clerk, clerk.put_in("账.csv", sheet), **form)
+    address = supervisor.post(handed.onward, {"act": "pass", **SIGNED}).onward
     clerk.desk.wait(minutes=3)
     return address
 
@@ -188,13 +188,12 @@ def test_days_that_were_asked_for_a_table_are_not_signed_onto_its_correction(des
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     first = passed(clerk, supervisor, ledger())
     days = {"posted_from": "2026-11-23", "posted_to": "2026-12-15", "place": ""}
-    clerk.post(f"{first}/ask-posting", days)
-    told = supervisor.get(first).field("told")
+    asked = clerk.post(f"{first}/ask-posting", days).onward
     passed(clerk, supervisor, CORRECTED, reason="金额抄错")
 
-    answer = supervisor.post(f"{first}/posting", {**days, "told": told, **SIGNED})
+    answers = [supervisor.post(address, days | SIGNED).status for address in (asked, f"{first}/posting")]
 
-    assert answer.status == 409
+    assert answers == [409, 409]
     assert "2026-11-23" not in (county / "content" / QINGSHI / "publications.csv").read_text("utf-8")
 
 

@@ -98,18 +98,13 @@ def test_what_a_purge_cannot_delete_is_not_served_is_reported_and_goes_later(des
 
 
 @pytest.mark.parametrize("is_purged", [True, False])
-def test_typed_reasons_and_places_go_and_the_request_still_waits(desk, county, is_purged):
-    clerk, supervisor, home = desk.person("clerk"), desk.person("supervisor"), desk.context.home
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    address = supervisor.post(waiting(supervisor), APPROVE).onward
-    clerk.post(f"{address}/ask-posting", {"posted_from": "2026-11-22", "place": "老槐树下"})
-    clerk.post(f"{address}/undo", {"reason": "老槐树那笔记错了"})
+def test_a_bundle_goes_with_a_purge_or_with_age(desk, county, is_purged):
+    home = desk.context.home
     (home / "bundles").mkdir()
     (home / "bundles/a.bundle").write_text("老槐树", encoding="utf-8")
-    for path in (*home.glob("follow-ups/*"), *home.glob("bundles/*")):
-        os.utime(path, (desk.now.timestamp(),) * 2)
+    os.utime(home / "bundles/a.bundle", (desk.now.timestamp(),) * 2)
     desk.context.clean_up()
-    assert (holding(home, "老槐树下"), holding(home, "老槐树")) == ({"follow-ups"}, {"follow-ups", "bundles"})
+    assert holding(home, "老槐树") == {"bundles"}
 
     if is_purged:
         purge(county)
@@ -118,9 +113,6 @@ def test_typed_reasons_and_places_go_and_the_request_still_waits(desk, county, i
     desk.context.clean_up()
 
     assert holding(home, "老槐树") == set()
-    successor = desk.person("supervisor", name="接手的")
-    assert "撤回等签字" in successor.get("/").text
-    assert "原来写的原因已经删去" in successor.get(address).text
 
 
 def test_broken_settings_keep_neither_an_expired_list_nor_a_decided_original(desk, county):

@@ -79,7 +79,7 @@ def test_a_cited_number_that_the_clerk_types_is_pointed_out_and_so_is_its_revert
     address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
     desk.wait(minutes=3)
     clerk.post(f"{address}/undo", {"reason": "交错了"})
-    assert re.search("第 2026-05 号没有了，而.*首次付款.*同意撤回", supervisor.get(address).text)
+    assert re.search("第 2026-05 号没有了，而.*首次付款.*同意撤回", supervisor.get(waiting(supervisor)).text)
 
 
 def test_a_later_correction_does_not_give_out_the_number_of_a_questioned_last_row(desk, county):
@@ -96,7 +96,7 @@ def test_a_ledger_that_returns_after_a_revert_needs_a_reason_and_leaves_the_ques
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
     clerk.post(f"{address}/undo", {"reason": "交错了"})
-    assert "第 3 号没有了，而村民问的「付给了谁」还指着这一行" in supervisor.get(address).text
+    assert "第 3 号没有了，而村民问的「付给了谁」还指着这一行" in supervisor.get(waiting(supervisor)).text
     supervisor.post(f"{address}/sign-undo", {"reason": "交错了", **SIGNED})
 
     draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, OTHER))
@@ -122,9 +122,9 @@ def test_both_are_told_that_a_correction_ends_a_request_for_a_posting(desk):
 
     draft = clerk.put_in("账.csv", ledger(OPENING, INCOME))
     clerks = clerk.get(f"{work_of(draft)}/submit").text
-    hand_in(clerk, draft, reason="记重了")
+    correction = hand_in(clerk, draft, reason="记重了").onward
 
-    for text in (clerks, supervisor.get(waiting(supervisor)).text):
+    for text in (clerks, supervisor.get(correction).text):
         assert "那些日子就不算了，要重新登记" in text
-    supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED})
+    supervisor.post(correction, {"act": "pass", **SIGNED})
     assert "改过的表要重新登记张贴" in clerk.get(address).text

@@ -27,7 +27,7 @@ WORDS = re.compile(r"第\d+件事")
 # What the page behind each button of the board has to offer.
 OFFERS = {
     "登记张贴": 'action="[^"]*/ask-posting"',
-    "去签字": 'action="[^"]*/(posting|sign-undo|decline)"',
+    "去签字": 'action="/review/',
     "去审核": 'href="[^"]*/return"',
     "去看看": 'action="[^"]*/(undo|dismiss|ask-posting)"|/return"',
 }
@@ -64,7 +64,7 @@ class Walk:
         landed = [one for one in self.office.submissions() if one.state is SubmissionStatus.LANDED]
         self.clerk = self.random.choice(self.clerks)
         board = self.boards[self.clerk]
-        signable = re.findall('href="(/done/\\w+)#\\w+">去签字', self.boards[self.supervisor])
+        signable = re.findall('href="(/review/\\w+)">去签字', self.boards[self.supervisor])
         choices: list[tuple[Callable[..., None], list[Submission] | list[str], int]] = [
             (self.ask, ["", "", "?table=2026&row=Q-2026-001"], 3),
             (self.bring, ["10", "10", "11"], 3),
@@ -169,7 +169,7 @@ class Walk:
         assert self.post(self.clerk, f"{address}/ask-posting", DAYS).status == 302
 
     def sign_posting(self, address: str) -> None:
-        assert self.post(self.supervisor, f"{address}/posting", DAYS | SIGNED).status == 302
+        assert self.post(self.supervisor, address, SIGNED).status == 302
 
     def revert(self, submission: Submission) -> None:
         address, form = f"/done/{submission_slug(submission.name)}", {"reason": "交错了"}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from pathlib import Path
 
@@ -18,15 +18,21 @@ from generator._internal.desk.submissions.journal import note_files, write_files
 from generator._internal.desk.submissions.privacy_check import reject_personal_data
 from generator._internal.desk.submissions.publication_lines import commitments_of, with_publication_lines
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.requests import effects_of, request_trailers
 from generator._internal.desk.submissions.reviewers import Reviewers, uncommitted_changes_error
-from generator._internal.desk.submissions.submission import Conflict, Submission, SubmissionStatus
+from generator._internal.desk.submissions.submission import (
+    Conflict,
+    Submission,
+    SubmissionKind,
+    SubmissionStatus,
+)
 from generator._internal.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
 from generator._internal.desk.submissions.submission_message import (
-    ALSO_PREPARED,
+    HANDLED,
     NUMBER,
-    PREPARED,
     REASON,
     REVIEWED,
+    WITHDRAWN,
     SubmissionMessage,
     format_message,
     message_subject,
@@ -84,9 +90,10 @@ class Approval:
             tips = self._tips()
             stored = find_submission(self._record_roots.main_repository, self._contents_store, number)
             tables = self.waiting_tables(stored)
-            person = self._reviewers.require(reviewer, [table.location.folder for table in tables])
-            for role in stored.submission.roles:
-                require_second_person(role, person)
+            if stored.submission.is_request:
+                self.sign_request(stored.submission, reviewer, passphrase, moment, theirs=stored.commit)
+                break
+            person = self._second_person(stored.submission, reviewer)
             refuse_outside(self._record_roots, [table.location for table in tables if table.now is None])
             moved = [table for table in tables if table.has_moved]
             if moved:
@@ -94,12 +101,72 @@ class Approval:
             if stored.submission.state is SubmissionStatus.STALE:
                 raise GitRefusedError(_("已有更新的一份代替了它。请审核新的那一份，或先把新的撤回。"))
             with self._reviewers.opened(reviewer, passphrase, moment) as key:
-                is_merged = self._merge(stored, tables, tips, ApprovalSignature(person, key, moment))
-            if is_merged:
-                return find_submission(
-                    self._record_roots.main_repository, self._contents_store, number
-                ).submission
-        raise busy_error(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
+                signature = ApprovalSignature(person, key, moment)
+                plans = self._plans(stored, tables, tips, signature)
+                text = self._commit_message(stored, tables, person)
+                if self._merge(plans, number, text, signature, person.role):
+                    break
+        else:
+            raise _busy()
+        return find_submission(self._record_roots.main_repository, self._contents_store, number).submission
+
+    def sign_request(
+        self,
+        request: Submission,
+        reviewer: str,
+        passphrase: str,
+        moment: datetime,
+        *,
+        theirs: str = "",
+        is_confirmed: bool = True,
+    ) -> None:
+        """Write a posting or a revert; ``theirs`` is its commit, if it has waited.
+
+        One that changes other tables too is refused, with what would change, unless it ``is_confirmed``.
+        """
+        if not reviewer:
+            raise GitRefusedError(_("要有审核人签字。请选审核人，并由本人输入密码。"))
+        roots, tips = self._record_roots, self._tips()
+        person = self._second_person(request, reviewer)
+        effects = effects_of(self._contents_store, replace(request, reviewer=person.role, moment=moment))
+        if effects.notices and not is_confirmed:
+            text = _("还没有撤回，因为别的表也受影响。{notices}。核对无误的，请再签一次。")
+            raise GitRefusedError(text.format(notices=_("。").join(effects.notices)))
+        trailers = {
+            NUMBER: request.name,
+            **request_trailers(request),
+            REVIEWED: f"{person.role}（{person.name}）",
+        }
+        verb = _("重新登记张贴") if request.is_again else _("登记张贴")
+        author = person.role
+        if request.kind is SubmissionKind.REVERT:
+            verb, author = _("撤回公开"), request.role
+            trailers |= {NUMBER: request.name or request.about[0], WITHDRAWN: request.reason, HANDLED: author}
+        text = format_message(message_subject(verb, effects.sheets), effects.sheets, trailers)
+        reject_personal_data(roots, {}, text, moment.date())
+        plans = {root.folder: MergePlan(root, tips.get(root.folder, ""), "") for root in roots.all()}
+        for path, content in effects.files.items():
+            root = roots.of(path)
+            plans[root.folder].files[root.name(path)] = content
+        main, *others = plans.values()
+        main.theirs = theirs
+        with self._reviewers.opened(reviewer, passphrase, moment) as key:
+            needed = [*(plan for plan in others if plan.files), main]
+            if not self._merge(
+                needed, request.name or request.kind, text, ApprovalSignature(person, key, moment), author
+            ):
+                raise _busy()
+
+    def reviewer_of(self, submission: Submission, reviewer: str) -> Person:
+        """Return a reviewer; raises GitRefusedError unless she covers all the submission's villages."""
+        folders = [self._record_roots.locate(path).folder for path in submission.paths]
+        return self._reviewers.require(reviewer, folders)
+
+    def _second_person(self, submission: Submission, reviewer: str) -> Person:
+        person = self.reviewer_of(submission, reviewer)
+        for role in submission.roles:
+            require_second_person(role, person)
+        return person
 
     def _tips(self) -> dict[Path, str]:
         """Return the tips of the main branches; taken before any reading, to detect concurrent commits."""
@@ -114,6 +181,8 @@ class Approval:
         """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""
         if not record.submission.is_open:
             raise GitRefusedError(_("这份提交已经办完了，请刷新页面看现在的情况"))
+        if record.submission.is_request:
+            return []
         read = self._contents_store.read([(record.number, record.commit, record.message)])
         tables = read.get(record.number)
         if not tables:
@@ -125,24 +194,19 @@ class Approval:
         return tables
 
     def _merge(
-        self,
-        stored: SubmissionRecord,
-        tables: Sequence[SubmittedVersions],
-        tips: Mapping[Path, str],
-        signature: ApprovalSignature,
+        self, plans: Sequence[MergePlan], number: str, text: str, signature: ApprovalSignature, author: str
     ) -> bool:
         """Commit, move the branches and update the files; return False if a branch moved meanwhile."""
-        plans = self._plans(stored, tables, tips, signature)
         self._require_no_uncommitted_changes(plans)
-        self._commit(plans, stored, tables, signature)
+        self._commit(plans, text, signature, CommitAuthor(author, signature.moment))
         unversioned = {
             plan.record_root.folder / name: content
             for plan in plans
             for name, content in plan.files.items()
-            if plan.record_root.repository is None and isinstance(content, bytes)
+            if plan.record_root.repository is None and not isinstance(content, Blob)
         }
         note_files(self._record_roots, unversioned)
-        if not self._move_branches(plans, stored.number):
+        if not self._move_branches(plans, number):
             return False
         write_files(unversioned)
         for plan in plans:
@@ -183,9 +247,9 @@ class Approval:
         day = signature.moment.date()
         generated: dict[Path, bytes] = {}
         generated |= with_publication_lines(
-            self._record_roots, stored, tables, signature.person.role, day, self._committed_content
+            self._record_roots, stored, tables, signature.person.role, day, self._record_roots.committed
         )
-        generated |= commitments_of(self._record_roots, tables, self._committed_content)
+        generated |= commitments_of(self._record_roots, tables, self._record_roots.committed)
         for path, content in generated.items():
             record_root = self._record_roots.of(path)
             if record_root.folder not in plans:
@@ -241,13 +305,6 @@ class Approval:
                     continue
             yield name, blob
 
-    def _committed_content(self, path: Path) -> bytes | None:
-        """Return the committed content of ``path``, or the content on disk in a root without git."""
-        record_root = self._record_roots.of(path)
-        if record_root.repository is None:
-            return path.read_bytes() if path.is_file() else None
-        return record_root.repository.read([f"HEAD:{record_root.name(path)}"])[0]
-
     def _require_no_uncommitted_changes(self, plans: Sequence[MergePlan]) -> None:
         """Raise GitRefusedError if a file to be written has uncommitted changes."""
         for plan in plans:
@@ -268,14 +325,8 @@ class Approval:
                 )
 
     def _commit(
-        self,
-        plans: Sequence[MergePlan],
-        stored: SubmissionRecord,
-        tables: Sequence[SubmittedVersions],
-        signature: ApprovalSignature,
+        self, plans: Sequence[MergePlan], text: str, signature: ApprovalSignature, author: CommitAuthor
     ) -> None:
-        text = self._commit_message(stored, tables, signature.person)
-        author = CommitAuthor(signature.person.role, signature.moment)
         allowed = self._reviewers.signers(self._record_roots.main_repository.tip("HEAD"))
         for plan in plans:
             repository = plan.record_root.repository
@@ -298,8 +349,7 @@ class Approval:
         is_correction = any(table.before is not None for table in tables)
         trailers: Mapping[str, str] = {
             NUMBER: stored.number,
-            PREPARED: stored.message.get(PREPARED),
-            ALSO_PREPARED: stored.message.get(ALSO_PREPARED),
+            **stored.message.lasting,
             REVIEWED: f"{person.role}（{person.name}）",
             REASON: stored.message.get(REASON),
         }
@@ -329,6 +379,10 @@ class Approval:
                 return False
             moved.append((plan, refs))
         return True
+
+
+def _busy() -> GitRefusedError:
+    return busy_error(_("没有签署成功，另一个程序正在写这个仓库，请稍后再试"))
 
 
 def require_second_person(role: str, reviewer: Person) -> None:

@@ -8,35 +8,20 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass, field
-from datetime import date, datetime
+from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
 
-from generator._internal.desk.submissions.approve import require_second_person
 from generator._internal.desk.submissions.contacts import CONTACTS
-from generator._internal.desk.submissions.privacy_check import reject_personal_data, validate_cell
+from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.submissions.publication_lines import POSTING_COLUMNS
-from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
-from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
-from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
+from generator._internal.desk.submissions.record_roots import TableLocation
+from generator._internal.desk.submissions.submission import Submission, SubmissionKind, SubmissionStatus
 from generator._internal.desk.submissions.submission_contents import SubmissionContents
-from generator._internal.desk.submissions.submission_index import (
-    SubmissionRecord,
-    Villages,
-    newest_first,
-    villages_of,
-)
 from generator._internal.desk.submissions.submission_message import (
-    PREPARED,
-    REVIEWED,
     csv_line,
-    format_message,
-    message_subject,
 )
-from generator._internal.desk.submissions.submission_status import find_submission, finished_by_village
-from generator._internal.git.ref_stamp import file_stamp
-from generator._internal.git.repository import CommitAuthor, GitRefusedError, busy_error
+from generator._internal.desk.submissions.submission_status import LapsedError, find_submission, list_beside
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.records.publications_file import kept_register
@@ -54,6 +39,15 @@ class Posting:
     last: date | None = None
     place: str = ""
 
+    @classmethod
+    def read(cls, *cells: str) -> Posting:
+        """Return the posting that has these cells; raises LapsedError if its days cannot be read."""
+        try:
+            first, last, place = cells
+            return cls(date.fromisoformat(first), date.fromisoformat(last) if last else None, place)
+        except ValueError:
+            raise LapsedError(_("请写从哪天开始张贴。")) from None
+
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
         place = validate_cell(self.place, f"「{_PLACE}」") if self.place.strip() else ""
@@ -64,138 +58,65 @@ class Posting:
         }
 
 
-@dataclass(slots=True)
-class _Unposted:
-    """The tables of one village's ``records`` that lack a posting, and the stats of the registers read."""
+def superseded_paths(contents: SubmissionContents, number: str) -> set[str]:
+    """Return the paths of an approved submission whose newest line in the register is not its own.
 
-    records: Sequence[SubmissionRecord]
-    paths: set[str] = field(default_factory=set)
-    registers: dict[Path, tuple[int, ...]] = field(default_factory=dict)
-
-    def is_current(self) -> bool:
-        return all(file_stamp(path) == stamp for path, stamp in self.registers.items())
-
-
-class Postings:
-    """Writes postings into a county's registers, with commits that a reviewer signs."""
-
-    def __init__(
-        self, record_roots: RecordRoots, contents_store: SubmissionContents, reviewers: Reviewers
-    ) -> None:
-        self._record_roots, self._contents_store, self._reviewers = record_roots, contents_store, reviewers
-        self._unposted: dict[Villages, _Unposted] = {}
-
-    def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:
-        """Return the display paths of recently approved tables that have no posting date yet.
-
-        ``is_wanted`` is asked about one submission of each village.
-        """
-        paths: set[str] = set()
-        for villages, records in finished_by_village(self._record_roots.main_repository).items():
-            if is_wanted is None or is_wanted(records[0].submission):
-                found = self._unposted.get(villages)
-                if found is None or found.records is not records or not found.is_current():
-                    found = self._unposted[villages] = self._look(records)
-                paths |= found.paths
-        return frozenset(paths)
-
-    def _look(self, records: Sequence[SubmissionRecord]) -> _Unposted:
-        found = _Unposted(records)
-        registers: dict[Path, bytes] = {}
-        landed = (record for record in records if record.submission.state is SubmissionStatus.LANDED)
-        for path in {path for record in landed for path in record.message.paths}:
-            try:
-                location = self._record_roots.locate(path)
-            except GitRefusedError:
-                continue
-            register = self._record_roots.register_of(location)
-            if register not in registers:
-                found.registers[register] = file_stamp(register)
-                content = register.read_bytes() if register.is_file() else b""
-                registers[register] = kept_register(content, self._record_roots.open().catalogue)
-            if _with_posting(registers[register], location, {_POSTED_FROM: "x"}) is not None:
-                found.paths.add(path)
-        return found
-
-    def superseded_paths(self, number: str) -> set[str]:
-        """Return the paths of an approved submission whose newest line in the register is not its own.
-
-        A table that changed without a submission, as by the revert of an earlier month, stays its last one's.
-        """
-        repository = self._record_roots.main_repository
-        stored = find_submission(repository, self._contents_store, number)
-        tables = self._contents_store.read([(number, stored.commit, stored.message)]).get(number, ())
-        changed = [table for table in tables if (table.now or b"") != table.ours]
-        own, newest = villages_of(stored.submission), dict[str, str]()
-        groups = (group for villages, group in finished_by_village(repository).items() if villages & own)
-        for record in newest_first(record for group in groups for record in group):
-            if record.submission.state is SubmissionStatus.LANDED:
-                newest = dict.fromkeys(record.message.paths, record.number) | newest
-        # 本期无 is also replaced by any one of a period's several tables.
-        periods = {record_key(path).rpartition("--")[0] for path in newest}
-        replaced = {path for path in stored.submission.nil_paths if path.rpartition(".")[0] in periods}
-        return replaced | {
-            table.sheet.path
-            for table in changed
-            if newest.get(table.sheet.path) != number
-            or not (table.now and table.ours)
-            or table.location.item is CONTACTS
-        }
-
-    def add(
-        self,
-        number: str,
-        posting: Posting,
-        reviewer: str,
-        passphrase: str,
-        moment: datetime,
-        *,
-        again: Collection[str] = (),
-    ) -> None:
-        """Fill in an approved submission's posting; raises GitRefusedError if it is already there.
-
-        With ``again``, the posting of the tables at those display paths is replaced instead.
-        """
-        stored = find_submission(self._record_roots.main_repository, self._contents_store, number)
-        if stored.submission.state is not SubmissionStatus.LANDED:
-            raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-        locations = [self._record_roots.locate(path) for path in stored.message.paths]
-        changed = self.superseded_paths(number)
-        if changed.issuperset(stored.message.paths):
-            raise GitRefusedError(_("没有登记：这一份后来又改过。请到更正的那一份里登记张贴。"))
-        person = self._reviewers.require(reviewer, [location.folder for location in locations])
-        require_second_person(stored.submission.role, person)
-        record_root = self._record_roots.of(self._record_roots.register_of(locations[0]))
-        repository = record_root.repository
-        if repository is None:
-            raise GitRefusedError(detail=_("公开登记簿不在 git 仓库里，请管理员直接填写"))
-        tip = repository.tip(repository.branch())
-        files: dict[str, bytes] = {}
-        for path, location in zip(stored.message.paths, locations, strict=True):
-            if path in changed or (again and path not in again):
-                continue
-            name = record_root.name(self._record_roots.register_of(location))
-            before = files.get(name) or repository.read([f"{tip}:{name}"])[0] or b""
-            before = kept_register(before, self._record_roots.open().catalogue)
-            after = _with_posting(before, location, posting.cells(), replaces=bool(again))
-            if after is not None and after != before:
-                files[name] = after
-        if not files:
-            raise GitRefusedError(_("和已经登记的一样，不用再登记") if again else _("登记簿里已有张贴日期"))
-        require_saved(repository, files)
-        trailers = {PREPARED: stored.submission.role, REVIEWED: f"{person.role}（{person.name}）"}
-        verb = _("重新登记张贴") if again else _("登记张贴")
-        text = format_message(message_subject(verb, stored.message.sheets), (), trailers)
-        reject_personal_data(self._record_roots, files, text, moment.date())
-        with self._reviewers.opened(reviewer, passphrase, moment) as key:
-            author = CommitAuthor(person.role, moment)
-            commit = repository.commit(tip, files, text, author, parents=(tip,), key=key)
-        if not repository.move([(repository.branch(), commit, tip)], number):
-            raise busy_error(_("没有登记上，另一个程序正在写这个仓库，请稍后再按一次"))
-        repository.follow(list(files), tip)
+    A table that changed without a submission, as by the revert of an earlier month, stays its last one's.
+    """
+    stored = find_submission(contents.record_roots.main_repository, contents, number)
+    tables = contents.read([(number, stored.commit, stored.message)]).get(number, ())
+    changed = [table for table in tables if (table.now or b"") != table.ours]
+    newest: dict[str, str] = {}
+    for other in list_beside(contents, stored.submission, SubmissionKind.TABLES):
+        if other.state is SubmissionStatus.LANDED:
+            newest = dict.fromkeys(other.paths, other.name) | newest
+    # 本期无 is also replaced by any one of a period's several tables.
+    periods = {record_key(path).rpartition("--")[0] for path in newest}
+    replaced = {path for path in stored.submission.nil_paths if path.rpartition(".")[0] in periods}
+    return replaced | {
+        table.sheet.path
+        for table in changed
+        if newest.get(table.sheet.path) != number
+        or not (table.now and table.ours)
+        or table.location.item is CONTACTS
+    }
 
 
-def _with_posting(
+def posted_registers(
+    contents: SubmissionContents, request: Submission
+) -> tuple[dict[Path, bytes], set[tuple[str, str]]]:
+    """Return the registers with a posting filled in, and path and submission of each table that gets it.
+
+    A table that has been corrected or reverted since gets none. Raises LapsedError if no table is left.
+    """
+    roots, cells = contents.record_roots, Posting.read(*request.posting).cells()
+    standing: set[tuple[str, str]] = set()
+    for name in set(request.about):
+        approved = find_submission(roots.main_repository, contents, name).submission
+        if approved.state is SubmissionStatus.LANDED:
+            standing |= {(path, name) for path in set(approved.paths) - superseded_paths(contents, name)}
+    standing.intersection_update(zip(request.paths, request.about, strict=True))
+    if not standing:
+        raise LapsedError(_("这一份后来改过或撤回了。改过的表要重新登记张贴。"))
+    registers: dict[Path, bytes] = {}
+    posted = set()
+    for path, name in sorted(standing):
+        location = roots.locate(path)
+        register = roots.register_of(location)
+        before = registers.get(register) or roots.committed(register) or b""
+        before = kept_register(before, roots.open().catalogue)
+        after = with_posting(before, location, cells, replaces=request.is_again)
+        if after is not None and after != before:
+            registers[register] = after
+            posted.add((path, name))
+    if not posted:
+        raise LapsedError(
+            _("和已经登记的一样，不用再登记") if request.is_again else _("登记簿里已有张贴日期")
+        )
+    return registers, posted
+
+
+def with_posting(
     register: bytes, location: TableLocation, cells: dict[str, str], *, replaces: bool = False
 ) -> bytes | None:
     """Return the register with the table's latest line filled in; None if its posting date is to stay."""

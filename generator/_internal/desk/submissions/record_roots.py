@@ -124,6 +124,13 @@ class RecordRoots:
                 return record_root
         raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
 
+    def committed(self, path: Path) -> bytes | None:
+        """Return the committed content of ``path``, or the content on disk in a root without git."""
+        record_root = self.of(path)
+        if record_root.repository is None:
+            return path.read_bytes() if path.is_file() else None
+        return record_root.repository.read([f"HEAD:{record_root.name(path)}"])[0]
+
     def real(self, path: Path) -> Path:
         """Return ``path`` with the symlinks among its folders resolved, as they are in record roots."""
         return Path(os.path.realpath(path.parent)) / path.name

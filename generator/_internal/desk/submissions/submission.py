@@ -59,6 +59,17 @@ class SubmissionStatus(StrEnum):
     UNDONE = "undone"  # withdrawn before approval, or reverted after it
 
 
+class SubmissionKind(StrEnum):
+    """What a submission asks a reviewer to sign. The two that bring no tables are called requests."""
+
+    TABLES = "tables"
+    POSTING = "posting"  # when and where approved tables went up on the notice board
+    REVERT = "revert"  # of an approved submission
+
+
+ONLY_TABLES, EVERY_KIND = (SubmissionKind.TABLES,), tuple(SubmissionKind)
+
+
 @frozen
 class Submission:
     """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
@@ -87,6 +98,17 @@ class Submission:
     earlier_roles: tuple[str, ...] = ()
     # It was withdrawn only because a later one holds its rows.
     is_merged: bool = False
+    kind: SubmissionKind = SubmissionKind.TABLES
+    # Of a request: for each path, the name of the approved submission that brought it.
+    about: tuple[str, ...] = ()
+    # The first day, last day and place of a posting, and whether they replace those on record.
+    posting: tuple[str, ...] = ()
+    is_again: bool = False
+
+    @property
+    def is_request(self) -> bool:
+        """Return whether it is a posting or a revert."""
+        return self.kind is not SubmissionKind.TABLES
 
     @property
     def roles(self) -> tuple[str, ...]:

@@ -11,11 +11,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from generator._internal.desk.submissions.contacts import FILE as VILLAGE_FILE
-from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
+from generator._internal.desk.submissions.submission import Submission, SubmissionKind, SubmissionStatus
 from generator._internal.desk.submissions.submission_contents import SubmissionContents
 from generator._internal.desk.submissions.submission_message import (
+    AGAIN,
     ALSO_PREPARED,
+    KIND,
     NUMBER,
+    POSTED,
     PREPARED,
     REASON,
     RETURNED,
@@ -113,7 +116,7 @@ class WaitingIndex:
             and not any(entry.is_apart or entry.path in changed for entry in message.sheets)
         }
         unknown = [key for key in messages if key not in has_moved]
-        tables = contents.read((*key, messages[key]) for key in unknown)
+        tables = contents.read((*key, messages[key]) for key in unknown if not messages[key].get(KIND))
         has_moved |= {key: any(table.has_moved for table in tables.get(key[0], ())) for key in unknown}
         replaced = {name: message.get(PREPARED) for message in messages.values() for name in message.instead}
         self._records = [
@@ -157,7 +160,7 @@ class FinishedIndex:
         self._groups: Mapping[Villages, Sequence[SubmissionRecord]] = {}
 
     def groups(self, repository: Repository) -> Mapping[Villages, Sequence[SubmissionRecord]]:
-        """Return them by village, newest first; a group that has not changed is the same object."""
+        """Return them by village, those of each kind newest first."""
         with self._lock:
             stamp = ref_stamp(repository.store, *ARCHIVES)
             if stamp != self._stamp:
@@ -185,7 +188,9 @@ class FinishedIndex:
         for villages, records in added.items():
             numbers = {record.number for record in records}
             older = [record for record in groups.get(villages, ()) if record.number not in numbers]
-            groups[villages] = newest_first([*records, *older])[:KEPT_PER_VILLAGE]
+            ordered = newest_first([*records, *older])
+            by_kind = ([one for one in ordered if one.submission.kind is kind] for kind in SubmissionKind)
+            groups[villages] = [one for of_kind in by_kind for one in of_kind[:KEPT_PER_VILLAGE]]
         self._head, self._archived, self._groups = head, archived, groups
 
 
@@ -243,8 +248,8 @@ def approved_submissions(commits: Iterable[CommitMessage]) -> Iterator[Submissio
         if not message.sheets or not number.startswith(BRANCH):
             continue
         if message.get(WITHDRAWN):
-            reverted.setdefault(number, (log_entry, message))
-        elif len(log_entry.parents) == 2 and message.get(REVIEWED):
+            reverted.setdefault(message.sheets[0].about or number, (log_entry, message))
+        if len(log_entry.parents) == 2 and message.get(REVIEWED):
             approved.setdefault(number, (log_entry, message))
     for number, (log_entry, message) in approved.items():
         if number not in reverted:
@@ -272,7 +277,7 @@ def _record(
         titles=message.titles,
         paths=message.paths,
         role=message.get(PREPARED),
-        reason=message.get(REASON),
+        reason=message.get(REASON) or (message.get(WITHDRAWN) if is_approved else ""),
         moment=log_entry.moment,
         state=state,
         reviewer=message.reviewer[0],
@@ -284,5 +289,9 @@ def _record(
         and not is_approved
         and answer in (MERGED, _(MERGED), OVERWRITTEN, _(OVERWRITTEN)),
         earlier_roles=tuple(csv_cells(message.get(ALSO_PREPARED))),
+        kind=next((kind for kind in SubmissionKind if kind == message.get(KIND)), SubmissionKind.TABLES),
+        about=tuple(sheet.about for sheet in message.sheets),
+        posting=tuple(csv_cells(message.get(POSTED))),
+        is_again=bool(message.get(AGAIN)),
     )
     return SubmissionRecord(submission, commit, message)

@@ -20,6 +20,8 @@ FORMERLY = "重交"
 # A ledger comes with its private file of parties.
 PARTIES = "另存: 对方、经办人、审批人"
 RETURNED, WITHDRAWN, HANDLED = "退回原因", "撤回原因", "经办"
+# Of a posting or a revert: which it is, whose table it concerns, and the days and place.
+KIND, ABOUT, POSTED, AGAIN = "事项", "针对", "张贴", "重新登记"
 # Kinds of notes on a table: reconciled, not reconciled, totals, outstanding bank items, rows not imported.
 PROVED, UNPROVED, SUMS, OUTSTANDING, LEFT_OUT = "已核对", "未核对", "数目", "未达账项", "不收"
 # The table has a row that was typed into a form.
@@ -46,6 +48,7 @@ class SubmittedTableEntry:
     is_apart: bool = False
     notes: tuple[tuple[str, str], ...] = ()
     has_parties: bool = False
+    about: str = ""
 
     @property
     def is_nil(self) -> bool:
@@ -68,6 +71,11 @@ class SubmissionMessage:
     def get(self, name: str) -> str:
         """Return the value of the trailer ``name``, or ""."""
         return self.trailers.get(name, "")
+
+    @property
+    def lasting(self) -> dict[str, str]:
+        """Return the trailers that the commit which decides a submission repeats."""
+        return {name: self.get(name) for name in (KIND, POSTED, AGAIN, PREPARED, ALSO_PREPARED)}
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -107,6 +115,8 @@ def format_message(
         lines.append(f"{TITLE}{_SEPARATOR}{entry.title}")
         if entry.register:
             lines.append(f"{REGISTER}{_SEPARATOR}{entry.register}")
+        if entry.about:
+            lines.append(f"{ABOUT}{_SEPARATOR}{entry.about}")
         lines += [PARTIES] if entry.has_parties else []
         lines += [f"{kind}{_SEPARATOR}{text}" for kind, text in entry.notes]
     return "\n".join(lines) + "\n"
@@ -128,6 +138,8 @@ def parse_message(text: str) -> SubmissionMessage:
             entries[-1] = replace(entries[-1], title=value)
         elif name == REGISTER and entries:
             entries[-1] = replace(entries[-1], register=value)
+        elif name == ABOUT and entries:
+            entries[-1] = replace(entries[-1], about=value)
         elif name in NOTES and entries:
             entries[-1] = replace(entries[-1], notes=(*entries[-1].notes, (name, value)))
         elif line == PARTIES and entries:

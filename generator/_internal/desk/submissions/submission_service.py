@@ -1,13 +1,14 @@
 """The web app's entry point to submissions: submit, approve, reject, revert and sync.
 
-A submission is a branch with a clerk's changed tables; a reviewer approves it with a signed merge.
+A submission is a branch with a clerk's changed tables, or with her request for a posting or a revert.
+A reviewer approves it with a signed merge.
 """
 
 from __future__ import annotations
 
 import threading
 import traceback
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import date, datetime
 from pathlib import Path
@@ -25,15 +26,19 @@ from generator._internal.desk.submissions.merged_submissions import (
     wait_again,
 )
 from generator._internal.desk.submissions.plain_words import log_problem, plain_words
-from generator._internal.desk.submissions.posting import Posting, Postings
+from generator._internal.desk.submissions.posting import Posting, superseded_paths
 from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.desk.submissions.requests import Effects, effects_of, store_request
 from generator._internal.desk.submissions.revert import Revert
 from generator._internal.desk.submissions.reviewers import Reviewers
 from generator._internal.desk.submissions.submission import (
+    EVERY_KIND,
+    ONLY_TABLES,
     Conflict,
     NewSubmission,
     Reviewer,
     Submission,
+    SubmissionKind,
     SubmissionStatus,
     SubmittedTable,
 )
@@ -41,7 +46,9 @@ from generator._internal.desk.submissions.submission_contents import SubmissionC
 from generator._internal.desk.submissions.submission_index import MERGED, OVERWRITTEN, SubmissionRecord
 from generator._internal.desk.submissions.submission_message import FORMERLY
 from generator._internal.desk.submissions.submission_status import (
+    LapsedError,
     find_submission,
+    list_beside,
     list_finished,
     list_submissions,
     list_waiting,
@@ -98,7 +105,6 @@ class SubmissionService:
         self._admissions = Admissions(self._record_roots, self._reviewers, home_folder)
         self._approval = Approval(self._record_roots, self._contents_store, self._reviewers)
         self._revert = Revert(self._record_roots, self._contents_store, self._reviewers, self._approval)
-        self._postings = Postings(self._record_roots, self._contents_store, self._reviewers)
         self._sync = Sync(self._record_roots, self._reviewers, home_folder)
         remote_merge = RemoteMerge(self._record_roots, self._reviewers)
         self._publisher = Publisher(self._record_roots, self._sync, remote_merge, self._writing, home_folder)
@@ -270,14 +276,20 @@ class SubmissionService:
                     return next((ours for path, _now, ours in versions if path == display_path), None)
         return None
 
-    def submissions(self, is_wanted: Callable[[Submission], bool] | None = None) -> list[Submission]:
+    def submissions(
+        self,
+        is_wanted: Callable[[Submission], bool] | None = None,
+        kinds: Container[SubmissionKind] = ONLY_TABLES,
+    ) -> list[Submission]:
         """Return the waiting submissions, then each village's last fifty finished ones, each newest first.
 
         ``is_wanted`` chooses villages: it is asked about one submission of each.
         """
         self._record_roots.refresh()
         main_repository = self._record_roots.main_repository
-        records = list_submissions(main_repository, self._contents_store, is_wanted or (lambda _any: True))
+        records = list_submissions(
+            main_repository, self._contents_store, is_wanted or (lambda _any: True), kinds
+        )
         return [self._publisher.state.explained(stored.submission) for stored in records]
 
     def standing(self) -> tuple[list[Submission], frozenset[str]]:
@@ -423,16 +435,58 @@ class SubmissionService:
         """Merge a submission into the main branch with a commit that the reviewer signs."""
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
             delete_expired_copies(self._record_roots, self._contents_store, self.home)
-            return self._approval.sign_off(name, reviewer, passphrase, moment)
+            outcome = self._approval.sign_off(name, reviewer, passphrase, moment)
+            if isinstance(outcome, Submission):
+                self._withdraw_lapsed(outcome)
+            return outcome
 
     def reject(self, name: str, reviewer: str, passphrase: str, reason: str, moment: datetime) -> Submission:
         """Return a submission to the clerk with a reason; its content is archived."""
         with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
             return self._revert.reject(name, reviewer, passphrase, reason, moment)
 
-    def public_reason(self, name: str, reason: str) -> str:
-        """Return a reason that a revert may publish; raises GitRefusedError for any other."""
-        return self._revert.public_reason(name, reason)
+    def effects_of(self, request: Submission) -> Effects:
+        """Return what a posting or a revert would do now; raises GitRefusedError if it cannot be signed."""
+        return effects_of(self._contents_store, request)
+
+    def ask(self, request: Submission) -> Submission:
+        """Hand in a posting or a revert, in place of one that waits for the same tables."""
+        with self._locked():
+            effects = self.effects_of(request)
+            others = list_beside(self._contents_store, request, request.kind)
+            earlier = [one for one in others if not set(one.about).isdisjoint(request.about)]
+            waiting = [one for one in earlier if one.is_open]
+            if not all(set(one.about) <= set(request.about) for one in waiting):
+                raise GitRefusedError(_("这一份已经和别的表一起登记了张贴，在等签字。要改，请先收回那一份。"))
+            asked = store_request(self._contents_store, request, effects, earlier)
+            for one in waiting:
+                self._revert.undo(one.name, request.role, _("另交了一份"), request.moment)
+            return asked
+
+    def sign_at_once(
+        self, request: Submission, reviewer: str, passphrase: str, *, is_confirmed: bool = True
+    ) -> None:
+        """Write a posting or a revert that need not wait, because the reviewer is at the desk."""
+        with self._reviewers.unlocking(reviewer, passphrase, request.moment), self._locked():
+            self._approval.sign_request(
+                request, reviewer, passphrase, request.moment, is_confirmed=is_confirmed
+            )
+            self._withdraw_lapsed(request)
+
+    def decline(self, name: str, role: str, moment: datetime) -> None:
+        """Return a posting or a revert without reason or signature, as the desks of earlier releases did."""
+        with self._locked():
+            self._revert.decline(name, _("没有写原因"), CommitAuthor(role, moment))
+
+    def _withdraw_lapsed(self, signed: Submission) -> None:
+        """Withdraw the requests of which a signature has left nothing; failing that, their page says so."""
+        for record in list_waiting(self._record_roots.main_repository, self._contents_store, EVERY_KIND):
+            if record.submission.is_request and not set(record.message.paths).isdisjoint(signed.paths):
+                with suppress(GitRefusedError):
+                    try:
+                        self.effects_of(record.submission)
+                    except LapsedError as lapse:
+                        self._revert.undo(record.number, _("填报台"), str(lapse), signed.moment)
 
     def undo(
         self,
@@ -479,30 +533,9 @@ class SubmissionService:
         merged = (source for one in self._included_in(name) for source in self.sources_of(one.number))
         return [*merged, stored.message.get(FORMERLY) or name]
 
-    def is_changed_since(self, name: str) -> bool:
-        """Return whether a later change bars the revert of an approved submission."""
-        return self._revert.is_changed_since(name)
-
     def superseded_paths(self, name: str) -> set[str]:
         """Return the paths of an approved submission that are gone, or that a later one has changed."""
-        return self._postings.superseded_paths(name)
-
-    def add_posting(
-        self,
-        name: str,
-        posting: Posting,
-        reviewer: str,
-        passphrase: str,
-        moment: datetime,
-        *,
-        again: Sequence[str] = (),
-    ) -> None:
-        """Record where and when a submission was posted, which is usually known only after approval.
-
-        ``again`` are the display paths whose recorded posting was wrong.
-        """
-        with self._reviewers.unlocking(reviewer, passphrase, moment), self._locked():
-            self._postings.add(name, posting, reviewer, passphrase, moment, again=again)
+        return superseded_paths(self._contents_store, name)
 
     def add_flag_step(
         self, log: Path, step: Step, moment: datetime, attached: Mapping[str, bytes] | None = None
@@ -513,11 +546,6 @@ class SubmissionService:
             files = {log: with_step(log.read_bytes() if log.is_file() else b"", step)}
             files |= {log.parent / FLAG_FILES / name: content for name, content in (attached or {}).items()}
             write_directly(self._record_roots, files, _("记下一步问答"), CommitAuthor(_("填报台"), moment))
-
-    def unposted(self, is_wanted: Callable[[Submission], bool] | None = None) -> frozenset[str]:
-        """Return the display paths of approved tables that have no posting date yet."""
-        self._record_roots.refresh()
-        return self._postings.unposted(is_wanted)
 
     def write_evidence(
         self, make: Callable[[], Mapping[Path, bytes | None]], role: str, moment: datetime, subject: str = ""

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from weakref import WeakKeyDictionary
 
-from generator._internal.desk.submissions.submission import Submission
+from generator._internal.desk.submissions.submission import (
+    EVERY_KIND,
+    ONLY_TABLES,
+    Submission,
+    SubmissionKind,
+)
 from generator._internal.desk.submissions.submission_contents import SubmissionContents
 from generator._internal.desk.submissions.submission_index import (
     ARCHIVES,
@@ -17,6 +22,7 @@ from generator._internal.desk.submissions.submission_index import (
     archived_submissions,
     newest_first,
     of_wanted_villages,
+    villages_of,
 )
 from generator._internal.desk.submissions.submission_message import NUMBER
 from generator._internal.git.commit_messages import list_notes
@@ -26,13 +32,21 @@ from generator._internal.messages import _
 
 __all__ = ["SubmissionRecord", "find_submission", "list_finished", "list_waiting"]
 
+
+class LapsedError(GitRefusedError):
+    """What a posting or a revert is about has changed, so that nothing is left to sign."""
+
+
 _waiting: WeakKeyDictionary[SubmissionContents, WaitingIndex] = WeakKeyDictionary()
 _finished: WeakKeyDictionary[Repository, FinishedIndex] = WeakKeyDictionary()
 
 
-def list_waiting(repository: Repository, contents_store: SubmissionContents) -> list[SubmissionRecord]:
+def list_waiting(
+    repository: Repository, contents_store: SubmissionContents, kinds: Container[SubmissionKind] = ONLY_TABLES
+) -> list[SubmissionRecord]:
     """Return the submissions that await review, newest first; conflicting or replaced ones are STALE."""
-    return list(_waiting.setdefault(contents_store, WaitingIndex()).records(repository, contents_store))
+    records = _waiting.setdefault(contents_store, WaitingIndex()).records(repository, contents_store)
+    return [record for record in records if record.submission.kind in kinds]
 
 
 def finished_by_village(repository: Repository) -> Mapping[Villages, Sequence[SubmissionRecord]]:
@@ -41,20 +55,33 @@ def finished_by_village(repository: Repository) -> Mapping[Villages, Sequence[Su
 
 
 def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
-    """Yield the latest finished submissions of every village, newest first."""
-    yield from newest_first(record for group in finished_by_village(repository).values() for record in group)
+    """Yield the latest finished submissions of tables of every village, newest first."""
+    groups = finished_by_village(repository).values()
+    yield from newest_first(one for group in groups for one in group if not one.submission.is_request)
 
 
 def list_submissions(
-    repository: Repository, contents_store: SubmissionContents, is_wanted: Callable[[Submission], bool]
+    repository: Repository,
+    contents_store: SubmissionContents,
+    is_wanted: Callable[[Submission], bool],
+    kinds: Container[SubmissionKind] = ONLY_TABLES,
 ) -> list[SubmissionRecord]:
     """Return the waiting, then the finished submissions of the villages for which one ``is_wanted``."""
-    waiting = list(of_wanted_villages(list_waiting(repository, contents_store), is_wanted))
+    waiting = list(of_wanted_villages(list_waiting(repository, contents_store, kinds), is_wanted))
     groups = [group for group in finished_by_village(repository).values() if is_wanted(group[0].submission)]
-    finished = newest_first(record for group in groups for record in group)
+    finished = newest_first(one for group in groups for one in group if one.submission.kind in kinds)
     # One may have been finished between the two readings.
     numbers = {record.number for record in finished}
     return [*(record for record in waiting if record.number not in numbers), *finished]
+
+
+def list_beside(
+    contents_store: SubmissionContents, submission: Submission, kind: SubmissionKind
+) -> list[Submission]:
+    """Return the submissions of one kind that share a village with ``submission``."""
+    repository, own = contents_store.record_roots.main_repository, villages_of(submission)
+    records = list_submissions(repository, contents_store, lambda one: bool(villages_of(one) & own), [kind])
+    return [record.submission for record in records]
 
 
 def find_submission(
@@ -78,7 +105,7 @@ def look_up_submission(
 def _candidates(
     repository: Repository, contents_store: SubmissionContents, number: str
 ) -> Iterator[SubmissionRecord]:
-    yield from list_waiting(repository, contents_store)
+    yield from list_waiting(repository, contents_store, EVERY_KIND)
     for group in finished_by_village(repository).values():
         yield from group
     grep = f"--grep={NUMBER}: {number}"

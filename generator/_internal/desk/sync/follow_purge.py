@@ -18,6 +18,7 @@ from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.desk.submissions.submission_contents import done_ref
 from generator._internal.desk.submissions.submission_index import ARCHIVES
 from generator._internal.desk.submissions.submission_message import (
+    KIND,
     NUMBER,
     PREPARED,
     RETURNED,
@@ -168,7 +169,12 @@ class Purge:
             return
         number = BRANCH + ref.removeprefix(WAITING_FOLDER)
         reason = _("县里清除了个人信息，这一份里可能也有，所以没有留下。请核对原表，再交一次。")
-        trailers = {NUMBER: number, PREPARED: message.get(PREPARED), RETURNED: reason}
+        trailers = {
+            NUMBER: number,
+            KIND: message.get(KIND),
+            PREPARED: message.get(PREPARED),
+            RETURNED: reason,
+        }
         text = format_message(message_subject(_("退回"), sheets), sheets, trailers)
         commit = main.tip(base)
         # Two commits, as every returned submission has.

@@ -37,7 +37,7 @@ def note_causes(state: PublisherState, dropped: Sequence[CommitMessage], cause: 
     """Note what people are told about ``dropped``, of which the first is taken back for ``cause``."""
     for index, commit in enumerate(dropped):
         message = parse_message(commit.text)
-        if message.get(NUMBER) and message.get(WITHDRAWN):
+        if message.get(NUMBER) and message.get(WITHDRAWN) and not _approved_by(commit):
             state.still_public.append(message.get(NUMBER))
         elif message.get(NUMBER):
             state.handed_back[message.get(NUMBER)] = LATER if index else cause

@@ -14,7 +14,7 @@ from generator._internal.config.people import people_in
 from generator._internal.config.permissions import load_rules
 from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
 from generator._internal.desk.submissions.reviewers import Reviewers, require_saved
-from generator._internal.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
+from generator._internal.desk.submissions.submission_message import NUMBER, parse_message
 from generator._internal.git.commit_messages import list_notes
 from generator._internal.git.git_log import list_commits
 from generator._internal.git.remote.remote_sync import merge_base
@@ -129,7 +129,7 @@ class RemoteMerge:
         is_main_repository = repository.repo_root == self._record_roots.main_repository.repo_root
         for log_entry in list_notes(repository.repo_root, "--merges", theirs, f"^{ours}"):
             message = parse_message(log_entry.text)
-            if not message.get(NUMBER) or message.get(WITHDRAWN):
+            if not message.get(NUMBER):
                 continue
             signers = self._reviewers.signers(log_entry.parents[0] if is_main_repository else "HEAD")
             name = message.reviewer[1]

@@ -28,6 +28,7 @@ from generator._internal.desk.web.form_input import SIZE_LIMIT, BadFormError
 from generator._internal.desk.web.problem_page import problem_page
 from generator._internal.desk.web.retention.removal_notices import removals
 from generator._internal.desk.web.review.evidence_routes import evidence
+from generator._internal.desk.web.review.stored_requests import convert_stored_requests
 from generator._internal.desk.web.routes.account_routes import account
 from generator._internal.desk.web.routes.administration_routes import administration
 from generator._internal.desk.web.routes.answer_routes import answers
@@ -57,6 +58,7 @@ BODY_LIMIT = 10 * SIZE_LIMIT
 
 def create_app(context: AppContext) -> Flask:
     """Return the application that answers for ``context``."""
+    convert_stored_requests(context.office, context.counties.last().config, context.clock())
     app = Flask(__name__, static_folder="static", template_folder="templates")
     app.config.update(
         SECRET_KEY=_secret(context.home),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 import threading
 from collections import OrderedDict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from pathlib import Path
@@ -18,6 +18,7 @@ from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account
 from generator._internal.desk.accounts.rights import Action, is_allowed
 from generator._internal.desk.submissions.plain_words import plain_words
+from generator._internal.desk.submissions.submission import ONLY_TABLES, SubmissionKind
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
@@ -147,7 +148,7 @@ class AppContext:
         return OriginalStore(self.home / "originals", self.office.deletions)
 
     def follow_ups(self) -> FollowUps:
-        """Return what clerks have asked supervisors to sign, as it is now."""
+        """Return what clerks have done about returned submissions, as it is now."""
         return FollowUps(self.home, self.office.deletions)
 
     def clean_up(self) -> None:
@@ -273,9 +274,11 @@ class AppContext:
             upload for upload in self.uploads.listed(self.clock()) if self.may(Action.PREPARE, upload.places)
         ]
 
-    def submissions(self, action: Action = Action.READ) -> list[Submission]:
+    def submissions(
+        self, action: Action = Action.READ, kinds: Container[SubmissionKind] = ONLY_TABLES
+    ) -> list[Submission]:
         """Return the submissions for which the account has the right ``action``; raises GitRefusedError."""
-        return self.office.submissions(lambda entry: self.may(action, self.folders_of(entry)))
+        return self.office.submissions(lambda entry: self.may(action, self.folders_of(entry)), kinds)
 
     def folders_of(self, submission: Submission) -> set[str]:
         """Return the folders of the villages that a submission changes; an unknown path counts for all."""

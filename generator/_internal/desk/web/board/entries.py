@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.submission import SubmissionKind
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.follow_ups import FollowUpKind
@@ -20,7 +21,7 @@ from generator._internal.desk.web.rows.take_up import missing_rows
 from generator._internal.desk.web.table_location import is_event
 from generator._internal.desk.web.uploads import KEPT_DAYS, Upload
 from generator._internal.desk.web.views.submission_view import submission_slug
-from generator._internal.messages import _
+from generator._internal.messages import N_, _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
@@ -31,6 +32,11 @@ from generator._internal.site.parts.number_text import month_day
 
 # The address of a button that opens the drop zone's file chooser.
 CHOOSE_FILES = "#files"
+# What the board says of a request that waits, and of one that was returned.
+_REQUEST_TASKS = {
+    SubmissionKind.REVERT: (N_("撤回等签字"), N_("撤回的请求被退回")),
+    SubmissionKind.POSTING: (N_("张贴日期待签字"), N_("张贴登记被退回")),
+}
 
 
 class Turn(StrEnum):
@@ -40,6 +46,7 @@ class Turn(StrEnum):
     SUPERVISOR = "supervisor"
     SERVER = "server"
     NOBODY = "nobody"
+    IDLE = "idle"  # of a village that has no table to show, so that nothing is done either
 
 
 @frozen
@@ -82,6 +89,8 @@ class VillageWork:
 
     submissions: dict[RecordKey | None, list[Submission]] = field(default_factory=dict)
     drafts: dict[RecordKey | None, list[Upload]] = field(default_factory=dict)
+    # The latest posting and revert of each approved submission, by its name.
+    requests: dict[tuple[str, SubmissionKind], Submission] = field(default_factory=dict)
 
 
 def work_by_village(
@@ -99,8 +108,11 @@ def work_by_village(
 
     # What waits is newer than what is finished: a returned submission's moment is that of its return.
     for submission in sorted(submissions, key=lambda one: (one.is_open, one.moment), reverse=True):
-        for village_work, key in map(locate, submission.paths):
-            village_work.submissions.setdefault(key, []).append(submission)
+        for index, (village_work, key) in enumerate(map(locate, submission.paths)):
+            if submission.is_request:
+                village_work.requests.setdefault((submission.about[index], submission.kind), submission)
+            else:
+                village_work.submissions.setdefault(key, []).append(submission)
     for upload in drafts:
         located = [locate(path) for path in upload.found.paths if path not in upload.given_up]
         if not located:
@@ -172,7 +184,7 @@ class EntryMaker:
             elif is_in_month or record.error or key in work.submissions:
                 submissions = work.submissions.get(key, ())
                 landed = next((one for one in submissions if one.state is SubmissionStatus.LANDED), None)
-                entry = self._on_record(village, record, landed)
+                entry = self._on_record(village, record, landed, work)
                 if key in busy and entry.turn is Turn.CLERK:
                     entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
                 entries += [entry] if is_in_month or entry.is_pressing else []
@@ -196,11 +208,8 @@ class EntryMaker:
         return [entry for group in self._in_progress(None, work, {}).values() for entry in group]
 
     def count_waiting(self, work: VillageWork, turn: Turn) -> int:
-        """Return how many drafts, submissions and follow-ups wait for ``turn``; no record is read."""
-        names = {submission_slug(submissions[0].name) for submissions in work.submissions.values()}
-        kinds = (FollowUpKind.POSTING, FollowUpKind.REVERT)
-        asked = filter(None, (self._follow_ups.get(name, kind) for name in names for kind in kinds))
-        turns = [Turn.CLERK if follow_up.is_declined else Turn.SUPERVISOR for follow_up in asked]
+        """Return how many drafts and submissions wait for ``turn``; no record is read."""
+        turns = [Turn.SUPERVISOR for one in set(work.requests.values()) if one.is_open]
         return [*turns, *(entry.turn for entry in self.without_village(work))].count(turn)
 
     def _in_progress(
@@ -392,7 +401,9 @@ class EntryMaker:
             return _("应在 {day}前公开，已逾期 {days} 天").format(day=day, days=days_late)
         return (_("应在{day}前公开") if record.due.is_binding else _("建议在{day}前公开")).format(day=day)
 
-    def _on_record(self, village: Village, record: RecordStatus, landed: Submission | None) -> Entry:
+    def _on_record(
+        self, village: Village, record: RecordStatus, landed: Submission | None, work: VillageWork
+    ) -> Entry:
         state = self._proof.state_of(village, record, landed)
         url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
         entry = Entry(_title(record.item, record.stem), state, url=url, item=record.item, day=record.last_day)
@@ -404,7 +415,7 @@ class EntryMaker:
             return replace(entry, turn=Turn.CLERK, note=note, button=Button(_("去送出"), "/done#send"))
         if record.is_nil and state in (State.LIVE, State.APPROVED):
             entry = replace(entry, state=State.NIL)
-        if landed is not None and (with_task := self._with_task(entry, village, record, landed)):
+        if landed is not None and (with_task := self._with_task(entry, record, landed, work)):
             return with_task
         if state in (State.PUBLISHING, State.REFUSED, State.ROLLED_BACK):
             return replace(entry, turn=Turn.SERVER, note=_("村民的网页上还不是这一份"))
@@ -416,31 +427,28 @@ class EntryMaker:
         return replace(entry, note=_("张贴到 {day}").format(day=month_day(last))) if is_on_board else entry
 
     def _with_task(
-        self, entry: Entry, village: Village, record: RecordStatus, landed: Submission
+        self, entry: Entry, record: RecordStatus, landed: Submission, work: VillageWork
     ) -> Entry | None:
         """Return the entry with a revert or a posting that somebody has to attend to; None without one."""
-        name = submission_slug(landed.name)
-        revert = self._follow_ups.get(name, FollowUpKind.REVERT)
-        posting = self._follow_ups.get(name, FollowUpKind.POSTING)
-        if posting and not (record.is_unposted or posting.is_again):
-            posting = None
-        asked = revert or posting
-        is_to_post = record.is_unposted and not record.is_nil and not record.is_displayed_as_before
-        url = f"{entry.url}#{'revert' if revert else 'wall'}"
-        if asked is not None and not asked.is_declined:
-            task = _("撤回等签字") if revert else _("张贴日期待签字")
-            reminder = self._reminder(
-                _("{title}，请您看一下：{link}"), f"{village.name} {entry.title} {task}", url
-            )
-            button = Button(_("去签字"), url) if self._approves else None
-            return replace(entry, turn=Turn.SUPERVISOR, task=task, button=button, reminder=reminder)
-        if asked is not None:
-            task, label = _("监委会没有同意撤回") if revert else _("监委会认为张贴日期有误"), _("去看看")
-        elif is_to_post and entry.state in (State.LIVE, State.APPROVED):
-            task = _("更正的还没登记哪天贴的") if record.posting else _("还没登记哪天贴的")
-            label = _("登记张贴")
-        else:
+        for kind, (waits, is_returned) in _REQUEST_TASKS.items():
+            asked = work.requests.get((landed.name, kind))
+            if asked is None or (asked.posting and not (record.is_unposted or asked.is_again)):
+                continue
+            name = submission_slug(asked.name)
+            url = f"/review/{name}"
+            if asked.is_open:
+                reminder = self._reminder(
+                    _("{title}，请您看一下：{link}"), f"{'、'.join(asked.titles)} {_(waits)}", url
+                )
+                button = Button(_("去签字"), url) if self._approves else None
+                return replace(entry, turn=Turn.SUPERVISOR, task=_(waits), button=button, reminder=reminder)
+            if asked.state is SubmissionStatus.RETURNED and not self._follow_ups.get(
+                name, FollowUpKind.DISMISSAL
+            ):
+                button = Button(_("去看看"), url) if self._prepares else None
+                return replace(entry, turn=Turn.CLERK, task=_(is_returned), button=button)
+        if not record.owes_posting(self._snapshot.config) or entry.state not in (State.LIVE, State.APPROVED):
             return None
-        return replace(
-            entry, turn=Turn.CLERK, task=task, button=Button(label, url) if self._prepares else None
-        )
+        task = _("更正的还没登记哪天贴的") if record.posting else _("还没登记哪天贴的")
+        button = Button(_("登记张贴"), f"{entry.url}#wall") if self._prepares else None
+        return replace(entry, turn=Turn.CLERK, task=task, button=button)

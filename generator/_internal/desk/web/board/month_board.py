@@ -9,6 +9,7 @@ from datetime import date, timedelta
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.accounts.account import Account
 from generator._internal.desk.accounts.rights import Action, is_allowed
+from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.submissions.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.entries import (
@@ -48,7 +49,9 @@ class BoardRow:
     @property
     def turn(self) -> Turn:
         """Return whose turn it is in this village."""
-        return self.first.turn if self.first else Turn.NOBODY
+        if self.first:
+            return self.first.turn
+        return Turn.NOBODY if any(self.cells) else Turn.IDLE
 
 
 @frozen
@@ -97,7 +100,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
     due = (one for one in months[1:2] if any(v.is_open_on(one.end) for v in snapshot.county.villages))
     month = next((one for one in months if one.text == choice.get("month")), None) or next(due, months[0])
     try:
-        submissions, trouble = context.submissions(Action.OVERVIEW), ""
+        submissions, trouble = context.submissions(Action.OVERVIEW, EVERY_KIND), ""
     except GitRefusedError as refused:
         submissions, trouble = [], str(refused)
     work = work_by_village(snapshot, submissions, context.drafts())
@@ -234,6 +237,8 @@ def _group_title(context: AppContext, turn: Turn) -> str:
         return _("该您办") if context.may(Action.PREPARE) else _("等村里办")
     if turn is Turn.SUPERVISOR:
         return _("该您审") if context.account and context.may(Action.APPROVE) else _("等监委会")
+    if turn is Turn.IDLE:
+        return _("没有表")
     return _("等县里发布") if turn is Turn.SERVER else _("办完了")
 
 
@@ -266,8 +271,10 @@ def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[Townsh
     if acts and (tab := next((tab for tab in tabs if tab.waiting), None)):
         heading = _("{name}有 {count} 件等您办").format(name=tab.name, count=tab.waiting)
         return Banner(heading, button=Button(_("去看看"), f"/?township={tab.folder}"))
-    unfinished = sum(row.turn is not Turn.NOBODY for row in rows)
+    unfinished = sum(row.turn not in (Turn.NOBODY, Turn.IDLE) for row in rows)
     text = _("还有 {count} 个村没办完").format(count=unfinished) if unfinished else _("下面各村都办完了")
+    if not unfinished and (idle := sum(row.turn is Turn.IDLE for row in rows)):
+        text = _("{count} 个村这个月没有表").format(count=idle)
     return Banner(_("这一页没有等您办的") if tabs else _("眼下没有等您办的"), text) if acts else Banner(text)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
 from urllib.parse import quote
@@ -14,22 +15,24 @@ from generator._internal.desk.submissions.contacts import contacts_in
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.access_control import PREVIEW_POLICY
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.desk.web.board.follow_up_cards import RevertCard, posting_card, revert_card
 from generator._internal.desk.web.board.follow_ups import FollowUpKind
 from generator._internal.desk.web.board.group_message import group_messages
 from generator._internal.desk.web.board.published_view import (
     PublishedTable,
+    posting_proposal,
     published_tables,
     revert_lag,
+    unposted_beside,
 )
 from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.county.submission_accounts import accounts_line
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.review.earlier_submissions import period_of
 from generator._internal.desk.web.rows.contacts_view import village_of
 from generator._internal.desk.web.views.submission_view import (
     changed_paths,
     later_slug,
-    reviewers_for,
+    requests_about,
     submission_slug,
 )
 from generator._internal.messages import _
@@ -43,9 +46,7 @@ _SHAREABLE = (State.LIVE, State.APPROVED, State.FILED)
 _PRINTER = threading.Lock()
 
 
-def published_page(
-    context: AppContext, submission: Submission, problem: str = "", *, asks_following: bool = False
-) -> str:
+def published_page(context: AppContext, submission: Submission, problem: str = "") -> str:
     """Return the page of a finished submission; after a problem its forms keep the posted values."""
     name, follow_ups = submission_slug(submission.name), context.follow_ups()
     common = {"name": name, "submission": submission, "problem": problem}
@@ -74,7 +75,8 @@ def published_page(
         links = [(0, f"{site_url}/{village.slug}/")] if site_url and state in _SHAREABLE else []
     is_awaited = state is State.PUBLISHING and not problem and context.clock() - submission.moment < _AWAITED
     ready = [table for table in tables if table.state in _SHAREABLE]
-    posting, revert = (follow_ups.get(name, kind) for kind in (FollowUpKind.POSTING, FollowUpKind.REVERT))
+    unposted = [table for table in tables if table.record.is_unposted]
+    to_post = unposted or [table for table in tables if table.record.line]
     return render_template(
         "done_one.html.j2",
         accounts=accounts_line(context, submission),
@@ -82,21 +84,35 @@ def published_page(
         is_awaited=is_awaited,
         refusal=proof.refusal,
         tables=tables,
-        changed=[
-            title for path, title in zip(submission.paths, submission.titles, strict=True) if path in changed
-        ],
+        changed=list(_present_versions(context, submission, changed)),
         has_drifted=bool(changed_paths(context, submission) - changed),
         links=links,
         messages=[] if is_awaited else list(group_messages(context, snapshot, ready)),
         printable=[table for table in tables if not table.record.is_nil and not table.record.error],
-        posting=posting_card(context, tables, posting, request.form),
-        is_posting_lapsed=bool(changed and posting and not posting.is_declined),
-        revert=RevertCard(revert) if is_awaited else revert_card(context, submission, revert),
-        reviewers=[] if context.county_desk else reviewers_for(context, submission),
-        asks_following=asks_following,
+        requests={
+            kind: (submission_slug(one.name), one)
+            for kind, one in requests_about(context, submission).items()
+        },
+        to_post=[table.record for table in to_post],
+        is_posting_owed=any(table.record.owes_posting(snapshot.config) for table in unposted),
+        proposal=posting_proposal(context, snapshot, to_post) if to_post else None,
+        beside=unposted_beside(context, submission, unposted[0].location.village) if unposted else {},
         posted=request.form,
         **common,
     )
+
+
+def _present_versions(
+    context: AppContext, submission: Submission, changed: set[str]
+) -> Iterator[tuple[str, str]]:
+    """Yield the title of each ``changed`` table, and the short name of its last approval since, or ""."""
+    for path, title in zip(submission.paths, submission.titles, strict=True):
+        if path in changed:
+            # Any table of the period replaces its 本期无.
+            key = period_of if path in submission.nil_paths else str
+            landed = (one for one in context.submissions() if one.state is SubmissionStatus.LANDED)
+            last = next((one for one in landed if key(path) in map(key, one.paths)), submission)
+            yield title, "" if last.name == submission.name else submission_slug(last.name)
 
 
 def poster_response(context: AppContext, table: PublishedTable) -> Response:

@@ -6,6 +6,9 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from generator._internal.checks.calendar.obligations import least_display
+from generator._internal.desk.submissions.submission import (
+    EVERY_KIND,
+)
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.entries import Button, correction_button
@@ -14,8 +17,10 @@ from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.rows.contacts_view import village_of
 from generator._internal.desk.web.table_location import TablePath, parse_table_path
+from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
+from generator._internal.model.village import Village
 
 
 @frozen
@@ -88,9 +93,22 @@ def revert_lag(context: AppContext, submission: Submission, proof: PublicationPr
     return State.WITHDRAWING if lag is State.PUBLISHING else lag
 
 
-def tables_to_post(tables: Sequence[PublishedTable], *, is_again: bool) -> list[PublishedTable]:
-    """Return the tables that lack a posting, or all whose posting can be entered again."""
-    return [table for table in tables if (table.record.line if is_again else table.record.is_unposted)]
+def unposted_beside(context: AppContext, submission: Submission, village: Village) -> dict[str, list[str]]:
+    """Return the titles of a village's other tables that lack a posting, by their submission's short name."""
+    snapshot, records = context.snapshot(), context.statuses.last(village)
+    listed = context.office.submissions(lambda one: context.folders_of(one) == {village.folder}, EVERY_KIND)
+    seen = {path for one in listed if one.is_request and one.is_open for path in one.paths}
+    found: dict[str, list[str]] = {}
+    for other in listed:
+        if other.state is not SubmissionStatus.LANDED or other.is_request:
+            continue
+        for path in sorted(set(other.paths) - seen):
+            if other.name != submission.name and (location := parse_table_path(path, snapshot)):
+                record = records.get((location.item.name, location.stem))
+                if record and record.is_unposted and not record.is_nil:
+                    found.setdefault(submission_slug(other.name), []).append(location.title)
+        seen.update(other.paths)
+    return found
 
 
 def posting_proposal(

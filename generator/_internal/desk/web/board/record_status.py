@@ -69,6 +69,11 @@ class RecordStatus:
         """Return whether it is a correction that the posting of an earlier version still displays."""
         return self.is_unposted and self.is_on_display
 
+    def owes_posting(self, config: CountyConfig) -> bool:
+        """Return whether its posting is still to be registered; a list shows no names without one."""
+        is_needed = config.settings.requires_register or self.item.is_private
+        return is_needed and self.is_unposted and not self.is_nil and not self.is_on_display
+
     @property
     def last_day(self) -> date:
         """Return the end of its period, or the day of its approval if the period was still running then."""

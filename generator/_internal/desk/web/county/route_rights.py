@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from flask import request
 
 from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.routes.preview_routes import GUIDE, UPLOAD
 from generator._internal.desk.web.views.submission_view import submission_slug
@@ -152,7 +153,11 @@ def requested_folders(context: AppContext) -> Iterator[str]:
     if "name" in arguments:
         # The whole county's are many, and needed only to tell another village's from none.
         for listed in (context.submissions, context.office.submissions):
-            found = [entry for entry in listed() if submission_slug(entry.name) == arguments["name"]]
+            found = [
+                entry
+                for entry in listed(kinds=EVERY_KIND)
+                if submission_slug(entry.name) == arguments["name"]
+            ]
             if found:
                 yield from context.folders_of(found[0])
                 break

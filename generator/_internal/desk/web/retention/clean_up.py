@@ -12,7 +12,6 @@ from pathlib import Path
 
 from generator._internal.desk.submissions.submission_service import Submission
 from generator._internal.desk.submissions.submission_status import SubmissionRecord
-from generator._internal.desk.web.board.follow_ups import FollowUps
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.retention.original_store import Original, OriginalStore
 from generator._internal.desk.web.table_location import parse_table_path
@@ -36,7 +35,7 @@ def needs_original(submission: Submission, moment: datetime) -> bool:
 def delete_old(
     home_folder: Path, uploads: UploadStore, originals: OriginalStore, deletions: Deletions, moment: datetime
 ) -> None:
-    """Delete old drafts, bundles and typed texts, and what a process that was stopped left half written."""
+    """Delete old drafts and bundles, and what a process that was stopped left half written."""
 
     def is_old(path: Path, span: timedelta = timedelta(days=KEPT_DAYS)) -> bool:
         try:
@@ -50,7 +49,6 @@ def delete_old(
     )
     for path in (*half_written, *filter(is_old, (*uploads.unreadable(), *home_folder.glob("bundles/*")))):
         deletions.delete(path)
-    FollowUps(home_folder, deletions).erase_texts(is_old)
     uploads.forget_removals(moment)
 
 

@@ -13,7 +13,6 @@ from datetime import datetime
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.submissions.submission_service import GitRefusedError, SubmissionService
-from generator._internal.desk.web.board.follow_ups import FollowUps
 from generator._internal.desk.web.retention.original_store import OriginalStore
 from generator._internal.desk.web.uploads import RemovalReason, Upload, UploadNotFoundError, UploadStore
 from generator._internal.git.purge.purge_record import list_records
@@ -91,7 +90,6 @@ class ErasureWatch:
             # Bundles that were made to be carried hold the history from before the purge.
             for path in (*home.glob("bundles/*"), *uploads.unreadable(), *originals.incomplete()):
                 deletions.delete(path)
-            FollowUps(home, deletions).erase_texts(lambda _any: True)
             self._owes_copies = True
 
 

@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 
+from generator._internal.desk.submissions.submission import SubmissionKind
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.desk.web.board.follow_ups import FollowUpKind
 from generator._internal.desk.web.import_cache import ImportedUpload
-from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.messages import _
 
 
@@ -26,7 +25,10 @@ def paths_of(imported: ImportedUpload) -> set[str]:
 def returning_titles(context: AppContext, paths: Collection[str]) -> list[str]:
     """Return the titles of those tables that a revert took away; their return is a public correction."""
     titles = {}
-    for submission in _approved(context, paths, SubmissionStatus.UNDONE):
+    for submission in _listed(context, SubmissionKind.TABLES):
+        is_reverted = submission.state is SubmissionStatus.UNDONE and submission.commit
+        if not is_reverted or set(paths).isdisjoint(submission.paths):
+            continue
         gone = {path for path, now, ours in context.office.tables_of(submission.name) if ours and not now}
         for path, title in zip(submission.paths, submission.titles, strict=True):
             if path in paths and path in gone:
@@ -40,15 +42,11 @@ def earlier_notices(context: AppContext, paths: Collection[str]) -> Iterator[str
         yield _(
             "「{title}」撤回过，再交算更正，要有原因。撤回以前上过网的，村民会在「更正记录」里看到前后的不同。"
         ).format(title=title)
-    follow_ups, left = context.follow_ups(), set(paths)
-    for submission in _approved(context, paths, SubmissionStatus.LANDED):
-        asked = follow_ups.get(submission_slug(submission.name), FollowUpKind.POSTING)
-        for path, title in zip(submission.paths, submission.titles, strict=True):
-            if path in left and asked and not asked.is_declined:
-                yield _(
-                    "「{title}」的张贴日子还在等监委会签字。这一份先通过，那些日子就不算了，要重新登记。"
-                ).format(title=title)
-        left -= set(submission.paths)
+    text = _("「{title}」的张贴日子还在等监委会签字。这一份先通过，那些日子就不算了，要重新登记。")
+    for posting in _listed(context, SubmissionKind.POSTING):
+        for path, title in zip(posting.paths, posting.titles, strict=True):
+            if posting.is_open and path in paths:
+                yield text.format(title=title)
 
 
 def period_of(path: str) -> str:
@@ -69,13 +67,8 @@ def rival_notices(
                 yield text.format(role=other.role, title=title)
 
 
-def _approved(context: AppContext, paths: Collection[str], state: SubmissionStatus) -> list[Submission]:
-    """Return the submissions of any of ``paths`` that were approved and are in ``state``, newest first."""
+def _listed(context: AppContext, kind: SubmissionKind) -> list[Submission]:
     # Without git nothing can be submitted, but the form is still shown.
     with suppress(GitRefusedError):
-        return [
-            submission
-            for submission in context.submissions()
-            if submission.state is state and submission.commit and any(p in paths for p in submission.paths)
-        ]
+        return context.submissions(kinds=[kind])
     return []

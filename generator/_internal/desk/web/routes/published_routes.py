@@ -1,15 +1,13 @@
 """Routes for approved submissions: show, print, revert, record the posting, push, and exchange git bundles.
 
 The posting is when and where a table was put on the village's notice board. "Landed" means approved and
-merged. ``following`` confirms a revert that also changes the balances of later tables. On the county's desk
-a clerk asks for a posting or a revert, and a supervisor signs it in her own session.
+merged. Postings and reverts are handed in here, and decided on the review page.
 """
 
 from __future__ import annotations
 
 import tempfile
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 from flask import (
@@ -25,7 +23,9 @@ from flask import (
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator._internal.desk.submissions.revert_balances import UnconfirmedRevertError
+from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.requests import posting_request, revert_request
+from generator._internal.desk.submissions.submission import EVERY_KIND, SubmissionKind
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Posting,
@@ -33,23 +33,23 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import current_context
-from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind
-from generator._internal.desk.web.board.posting_notices import PostingNotices, posting_notices
 from generator._internal.desk.web.board.published_page import poster_response, published_page
 from generator._internal.desk.web.board.published_view import (
-    PublishedTable,
     published_tables,
     revert_lag,
-    tables_to_post,
 )
 from generator._internal.desk.web.board.states import PublicationProof
+from generator._internal.desk.web.county.submission_accounts import note_handed_in
 from generator._internal.desk.web.form_input import (
     BadFormError,
     parse_submission_form,
     text_field,
 )
+from generator._internal.desk.web.review.request_page import posting_notices, request_page
 from generator._internal.desk.web.routes.home_routes import download
+from generator._internal.desk.web.routes.review_routes import decide, show_signed
 from generator._internal.desk.web.views.submission_view import (
+    requests_about,
     submission_named,
     submission_slug,
     tell_of_included,
@@ -121,188 +121,117 @@ def poster(name: str, number: int) -> Response:
 
 @done.post("/done/<name>/undo")
 def undo(name: str) -> AnyResponse:
-    """Withdraw a submission; reverting an approved one needs a reviewer's signature."""
+    """Withdraw a submission that waits, or hand in the revert of an approved one."""
     context = current_context()
-    submission = submission_named(context, name)
+    submission = submission_named(context, name, EVERY_KIND)
     role, reason = context.role_in(request.form), text_field(request.form, "reason")
     try:
         if not role or not reason:
             raise BadFormError(_("撤回要写是谁撤回的、为什么。撤回也会留下记录。"))
-        if context.county_desk is None or submission.state is not SubmissionStatus.LANDED:
-            return _undo(submission, role, reason)
-        _require_unchanged(submission)
-        reason = context.office.public_reason(submission.name, reason)
-        context.follow_ups().put(name, FollowUpKind.REVERT, FollowUp(role, {"reason": reason}))
+        if not submission.is_open:
+            return _hand_in(revert_request(submission, role, reason, context.clock()))
+        context.office.undo(submission.name, role, reason, context.clock())
     except (BadFormError, GitRefusedError) as problem:
         return _refusal_page(problem, submission)
-    flash(_("已请监委会签字，还没有撤回。"))
-    return redirect(url_for("done.show_submission", name=name))
+    if submission.is_request:
+        return redirect(url_for("done.show_submission", name=submission_slug(submission.about[0])))
+    if role == submission.role:
+        context.originals.drop(submission.name)
+    flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
+    tell_of_included(context, submission)
+    return redirect(url_for("done.show"))
+
+
+@done.post("/done/<name>/posting")
+@done.post("/done/<name>/ask-posting", endpoint="ask_posting")
+def post(name: str) -> AnyResponse:
+    """Hand in one posting for an approved submission, and for those of its village that went up with it."""
+    context = current_context()
+    names = dict.fromkeys((name, *" ".join(request.form.getlist("with")).split()))
+    approved = [submission_named(context, one) for one in names]
+    if any(context.folders_of(one) - context.folders_of(approved[0]) for one in approved):
+        raise NotFound
+    # A reviewer who enters the days herself signs them for whoever prepared the table.
+    role = approved[0].role if context.may(Action.APPROVE) else context.role_in(request.form)
+    try:
+        form = parse_submission_form(request.form)
+        if not form["posted_from"]:
+            raise BadFormError(_("请写从哪天开始张贴。"))
+        posting = Posting.read(form["posted_from"], form["posted_to"], form["place"])
+        is_again = bool(request.form.get("again"))
+        return _hand_in(posting_request(approved, posting, role, context.clock(), is_again=is_again))
+    except (BadFormError, GitRefusedError) as problem:
+        return _refusal_page(problem, approved[0])
+
+
+def _hand_in(asked: Submission) -> AnyResponse:
+    """Let a request wait; a reviewer who is at the desk gets its page to ``look`` at, and signs that."""
+    context, form = current_context(), request.form
+    if not context.may(Action.APPROVE):
+        asked = context.office.ask(asked)
+        note_handed_in(context, [asked])
+        return redirect(url_for("review.show_submission", name=submission_slug(asked.name)))
+    effects = context.office.effects_of(asked)
+    # ``told`` comes from the page of an earlier release, which may have spoken of other days.
+    if "look" in form or ("told" in form and posting_notices(context, asked, effects)):
+        return Response(request_page(context, asked), mimetype="text/html")
+    try:
+        context.office.sign_at_once(
+            asked, *context.signature_in(form), is_confirmed=bool(form.get("following"))
+        )
+    except (BadFormError, GitRefusedError) as problem:
+        return _refusal_page(problem, asked)
+    return show_signed(replace(asked, titles=tuple(sheet.title for sheet in effects.sheets)))
+
+
+def _refusal_page(problem: Exception, submission: Submission) -> AnyResponse:
+    if submission.is_request:
+        page = request_page(current_context(), submission, str(problem))
+    elif submission.is_open:
+        page = _list_page(str(problem))
+    else:
+        page = published_page(current_context(), submission, str(problem))
+    return Response(page, 422 if isinstance(problem, BadFormError) else 409, mimetype="text/html")
+
+
+def _request_about(name: str, kind: str) -> Submission:
+    """Return the request that a page of an earlier release names by its table and its kind."""
+    context = current_context()
+    for asked in requests_about(context, submission_named(context, name)).values():
+        is_same = asked.kind == kind and asked.reason == request.form.get("reason", asked.reason)
+        if is_same and len(set(asked.about)) == 1:
+            return asked
+    raise GitRefusedError(_("村里没有这样的请求，或者刚改过。请再看一遍。"))
 
 
 @done.post("/done/<name>/sign-undo")
 def sign_undo(name: str) -> AnyResponse:
-    """Sign the revert that a clerk asked for, with the reason that the supervisor has read."""
-    context = current_context()
-    submission = submission_named(context, name)
-    asked = context.follow_ups().get(name, FollowUpKind.REVERT)
-    try:
-        if asked is None or asked.is_declined or asked.fields["reason"] != request.form.get("reason"):
-            raise GitRefusedError(_("没有撤回：村里没有这样的请求，或者刚改过。请再看一遍。"))
-        _require_unchanged(submission)
-        return _undo(submission, asked.role, asked.fields["reason"])
-    except (BadFormError, GitRefusedError) as problem:
-        return _refusal_page(problem, submission)
-
-
-def _require_unchanged(submission: Submission) -> None:
-    is_public = submission.state is SubmissionStatus.LANDED
-    if is_public and current_context().office.is_changed_since(submission.name):
-        raise GitRefusedError(_("这一份通过以后又改过，不能整份撤回。有错的，请交一份更正。"))
-
-
-def _undo(submission: Submission, role: str, reason: str) -> AnyResponse:
-    context = current_context()
-    is_public = submission.state is SubmissionStatus.LANDED
-    signature = context.signature_in(request.form) if is_public else ("", "")
-    is_confirmed = bool(request.form.get("following"))
-    lapsed = _lapsed_postings(submission) if is_public else []
-    context.office.undo(submission.name, role, reason, context.clock(), *signature, is_confirmed=is_confirmed)
-    for name in lapsed:
-        context.follow_ups().drop(name, FollowUpKind.POSTING)
-    for kind in FollowUpKind:
-        context.follow_ups().drop(submission_slug(submission.name), kind)
-    if role == submission.role or is_public:
-        context.originals.drop(submission.name)
-    flash(_("已撤回：{titles}。原来的内容都还在记录里。").format(titles="、".join(submission.titles)))
-    if not is_public:
-        tell_of_included(context, submission)
-    return redirect(url_for("done.show"))
-
-
-def _lapsed_postings(correction: Submission) -> list[str]:
-    """Return the short names of the submissions whose unsigned days of posting a correction made void."""
-    context = current_context()
-    follow_ups = context.follow_ups()
-    return [
-        submission_slug(one.name)
-        for one in context.submissions()
-        if follow_ups.get(submission_slug(one.name), FollowUpKind.POSTING)
-        and not set(one.paths).isdisjoint(correction.paths)
-        and context.office.superseded_paths(one.name).issuperset(one.paths)
-    ]
-
-
-def _refusal_page(problem: Exception, submission: Submission) -> AnyResponse:
-    if submission.is_open:
-        page = _list_page(str(problem))
-    else:
-        asks_following = isinstance(problem, UnconfirmedRevertError)
-        page = published_page(current_context(), submission, str(problem), asks_following=asks_following)
-    return Response(page, 422 if isinstance(problem, BadFormError) else 409, mimetype="text/html")
-
-
-@done.post("/done/<name>/posting")
-def post(name: str) -> AnyResponse:
-    """Record when and where an approved submission is posted on the notice board."""
-    context = current_context()
-    submission = submission_named(context, name)
-    try:
-        posting = _posting_in_form()
-        _require_told(submission)
-        signature, again = context.signature_in(request.form), _paths_to_post_again(submission)
-        context.office.add_posting(submission.name, posting, *signature, context.clock(), again=again)
-    except (BadFormError, GitRefusedError) as problem:
-        return _refusal_page(problem, submission)
-    context.follow_ups().drop(name, FollowUpKind.POSTING)
-    flash(_("已登记张贴：{titles}。").format(titles="、".join(submission.titles)))
-    return redirect(url_for("done.show_submission", name=name))
-
-
-@done.post("/done/<name>/ask-posting")
-def ask_posting(name: str) -> AnyResponse:
-    """Keep a clerk's days of posting until a supervisor signs them."""
-    context = current_context()
-    submission = submission_named(context, name)
-    try:
-        if submission.state is not SubmissionStatus.LANDED:
-            raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-        if not _tables_to_post(submission):
-            raise GitRefusedError(_("登记簿里已有张贴日期"))
-        cells = _posting_in_form().cells().values()
-    except (BadFormError, GitRefusedError) as problem:
-        return _refusal_page(problem, submission)
-    fields = dict(zip(("posted_from", "posted_to", "place"), cells, strict=True))
-    if request.form.get("again"):
-        fields["again"] = "1"
-    context.follow_ups().put(name, FollowUpKind.POSTING, FollowUp(context.role_in(request.form), fields))
-    flash(_("已请监委会签字，签了才算登记。"))
-    return redirect(url_for("done.show_submission", name=name))
-
-
-def _tables_to_post(submission: Submission) -> list[PublishedTable]:
-    """Return the tables that the form's days are for: those that are still the submission's."""
-    context = current_context()
-    changed = context.office.superseded_paths(submission.name)
-    tables = published_tables(context, context.snapshot(), submission, PublicationProof.at(context))
-    own = [table for table in tables if table.location.display_path not in changed]
-    return tables_to_post(own, is_again=bool(request.form.get("again")))
-
-
-def _paths_to_post_again(submission: Submission) -> list[str]:
-    if not request.form.get("again"):
-        return []
-    paths = [submission.paths[table.number] for table in _tables_to_post(submission)]
-    if not paths:
-        raise GitRefusedError(_("这一份现在没有公开，不能登记张贴"))
-    return paths
-
-
-def _require_told(submission: Submission) -> None:
-    """Refuse days of which there is something to say that the signer's page did not say."""
-    if "told" not in request.form:
-        return
-    notices = posting_notices(current_context(), _tables_to_post(submission), request.form)
-    if notices != PostingNotices() and notices.digest != request.form["told"]:
-        raise GitRefusedError(_("还没有登记。请先看下面「哪天贴出去的？」里的说明，没有错，再签一次。"))
-
-
-def _posting_in_form() -> Posting:
-    form = parse_submission_form(request.form)
-    if not form["posted_from"]:
-        raise BadFormError(_("请写从哪天开始张贴。"))
-    last = date.fromisoformat(form["posted_to"]) if form["posted_to"] else None
-    return Posting(date.fromisoformat(form["posted_from"]), last, form["place"])
+    """Sign the revert that waits for an approved submission."""
+    return decide(submission_slug(_request_about(name, SubmissionKind.REVERT).name))
 
 
 @done.post("/done/<name>/decline")
 def decline(name: str) -> AnyResponse:
-    """Hand a posting or a revert back to the clerk unsigned."""
-    context = current_context()
-    submission_named(context, name)
-    follow_ups, kind = context.follow_ups(), _kind_in_form()
-    if (asked := follow_ups.get(name, kind)) is not None:
-        follow_ups.put(name, kind, replace(asked, is_declined=True))
-        flash(_("没有签字，已经退给村里。"))
+    """Return the posting or the revert that waits for an approved submission."""
+    context, asked = current_context(), _request_about(name, request.form.get("kind", ""))
+    context.office.decline(asked.name, context.role_in({"role": _("审核人")}), context.clock())
     return redirect(url_for("home.show"))
 
 
 @done.post("/done/<name>/dismiss")
 def dismiss(name: str) -> AnyResponse:
-    """Take back what a clerk asked for, or take a returned submission off the board."""
-    context = current_context()
-    submission, kind = submission_named(context, name), _kind_in_form()
-    if kind is FollowUpKind.DISMISSAL and submission.is_sent_back:
-        context.dismiss(name, submission)
-        return redirect(url_for("home.show"))
-    context.follow_ups().drop(name, kind)
-    return redirect(url_for("done.show_submission", name=name))
-
-
-def _kind_in_form() -> FollowUpKind:
-    try:
-        return FollowUpKind(request.form.get("kind", ""))
-    except ValueError:
-        raise NotFound from None
+    """Take a returned submission off the board, or withdraw the request of a ``kind`` about one."""
+    context, kind = current_context(), request.form.get("kind", "")
+    submission = (
+        submission_named(context, name, EVERY_KIND) if kind == "dismissal" else _request_about(name, kind)
+    )
+    if submission.is_sent_back:
+        context.dismiss(submission_slug(submission.name), submission)
+    elif submission.is_request and submission.is_open:
+        context.office.undo(
+            submission.name, context.role_in({"role": submission.role}), _("不交了"), context.clock()
+        )
+    return redirect(url_for("home.show"))
 
 
 @done.post("/send")

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.submissions.submission_service import (
     GitRefusedError,
     Submission,
     SubmissionStatus,
 )
-from generator._internal.desk.web.app_context import AppContext, current_context
-from generator._internal.desk.web.board.follow_ups import FollowUp, FollowUpKind
+from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.county.submission_accounts import accounts_line, note_approved
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.desk.web.review.evidence_routes import original_of
+from generator._internal.desk.web.review.request_page import request_page
 from generator._internal.desk.web.review.return_reasons import reason_in, return_reasons
 from generator._internal.desk.web.review.table_review import table_reviews
 from generator._internal.desk.web.routes.enrolment_routes import enrol
@@ -40,25 +39,12 @@ def show() -> str:
     """Return the list of submissions that wait for a reviewer."""
     context = current_context()
     service = context.office
-    waiting = [entry for entry in context.submissions() if entry.is_open]
+    waiting = [entry for entry in context.submissions(kinds=EVERY_KIND) if entry.is_open]
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        requests=list(_requests(context)),
         reviewers=[(entry, place_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
     )
-
-
-def _requests(context: AppContext) -> Iterator[tuple[str, Submission, FollowUpKind, FollowUp]]:
-    """Yield the reverts and postings to be signed, but not those of a submission that was corrected since."""
-    follow_ups, later = context.follow_ups(), set[str]()
-    for submission in context.submissions():
-        if submission.state is SubmissionStatus.LANDED and not later.issuperset(submission.paths):
-            later.update(submission.paths)
-            name = submission_slug(submission.name)
-            for kind in (FollowUpKind.REVERT, FollowUpKind.POSTING):
-                if (asked := follow_ups.get(name, kind)) and not asked.is_declined:
-                    yield name, submission, kind, asked
 
 
 @review.get("/review/<name>")
@@ -70,7 +56,7 @@ def show_submission(name: str) -> str:
 @review.get("/review/<name>/return")
 def ask_reason(name: str) -> AnyResponse:
     """Return the form that sends a submission back."""
-    if not submission_named(current_context(), name).is_open:
+    if not submission_named(current_context(), name, EVERY_KIND).is_open:
         return redirect(url_for("review.show_submission", name=name))
     return Response(_page(name, is_returning=True), mimetype="text/html")
 
@@ -78,7 +64,9 @@ def ask_reason(name: str) -> AnyResponse:
 def _page(name: str, problem: str = "", *, is_returning: bool = False) -> str:
     """Return the page of a submission; after a problem the form keeps the posted values."""
     context = current_context()
-    submission = submission_named(context, name)
+    submission = submission_named(context, name, EVERY_KIND)
+    if submission.is_request:
+        return request_page(context, submission, problem, is_returning=is_returning)
     folders = context.folders_of(submission)
     tables, is_open = table_reviews(context, submission), submission.is_open
     return render_template(
@@ -105,12 +93,12 @@ def _page(name: str, problem: str = "", *, is_returning: bool = False) -> str:
 def decide(name: str) -> AnyResponse:
     """Approve or reject a submission; a refusal is shown on the same page."""
     if _is_approved(name):
-        return _show_approved(submission_named(current_context(), name))
+        return _show_approved(submission_named(current_context(), name, EVERY_KIND))
     try:
         return _approve_or_reject(name)
     except (BadFormError, GitRefusedError) as problem:
         if _is_approved(name):
-            return _show_approved(submission_named(current_context(), name))
+            return _show_approved(submission_named(current_context(), name, EVERY_KIND))
         status = 422 if isinstance(problem, BadFormError) else 409
         page = _page(name, str(problem), is_returning=request.form.get("act") == "return")
         return Response(page, status, mimetype="text/html")
@@ -118,11 +106,20 @@ def decide(name: str) -> AnyResponse:
 
 def _is_approved(name: str) -> bool:
     """Return whether the first request of a double click has approved the submission already."""
-    submission = submission_named(current_context(), name)
+    submission = submission_named(current_context(), name, EVERY_KIND)
     return request.form.get("act") != "return" and submission.state is SubmissionStatus.LANDED
 
 
+def show_signed(asked: Submission) -> AnyResponse:
+    """Lead from a posting or a revert that has been signed to the page of its table."""
+    text = _("已登记张贴：{titles}。") if asked.posting else _("已撤回：{titles}。原来的内容都还在记录里。")
+    flash(text.format(titles="、".join(asked.titles)))
+    return redirect(url_for("done.show_submission", name=submission_slug(asked.about[0])))
+
+
 def _show_approved(submission: Submission) -> AnyResponse:
+    if submission.is_request:
+        return show_signed(submission)
     text = _("审核通过，已写进公开的记录：{titles}。")
     if submission.commit in current_context().office.unconfirmed():
         text = _("审核通过：{titles}。这一页写了「已经公开」，才算办完。")
@@ -132,7 +129,7 @@ def _show_approved(submission: Submission) -> AnyResponse:
 
 def _approve_or_reject(name: str) -> AnyResponse:
     context = current_context()
-    submission = submission_named(context, name)
+    submission = submission_named(context, name, EVERY_KIND)
     if "again" in request.form and context.county_desk is None:
         # An enrolment sent with the decision: it asks for admission, and decides nothing.
         return enrol()
@@ -142,8 +139,10 @@ def _approve_or_reject(name: str) -> AnyResponse:
         context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
         flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
         return redirect(url_for("review.show"))
-    if submission.state is SubmissionStatus.WAITING and any(
-        notice.is_barred for notice in review_notices(context, submission)
+    if (
+        submission.state is SubmissionStatus.WAITING
+        and not submission.is_request
+        and any(notice.is_barred for notice in review_notices(context, submission))
     ):
         raise GitRefusedError(_("没有通过，原因见上面的说明。请退回。"))
     sources = context.office.sources_of(submission.name)

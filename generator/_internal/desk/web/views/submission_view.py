@@ -6,10 +6,12 @@ A submission is a branch with a clerk's changed tables. Register lines are lines
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Container
 
 from flask import flash
 
 from generator._internal.config.people import folders_without_permission
+from generator._internal.desk.submissions.submission import EVERY_KIND, ONLY_TABLES, SubmissionKind
 from generator._internal.desk.submissions.submission_message import csv_cells
 from generator._internal.desk.submissions.submission_service import (
     Conflict,
@@ -38,12 +40,20 @@ def submission_slug(name: str) -> str:
     return hashlib.sha256(name.encode()).hexdigest()[:16]
 
 
-def submission_named(context: AppContext, short: str) -> Submission:
+def submission_named(
+    context: AppContext, short: str, kinds: Container[SubmissionKind] = ONLY_TABLES
+) -> Submission:
     """Return a submission by its short name; raises UploadNotFoundError."""
-    for submission in context.submissions():
+    for submission in context.submissions(kinds=kinds):
         if submission_slug(submission.name) == short:
             return submission
     raise UploadNotFoundError(short)
+
+
+def requests_about(context: AppContext, approved: Submission) -> dict[SubmissionKind, Submission]:
+    """Return the latest posting and the latest revert that were handed in for an approved submission."""
+    listed = context.submissions(kinds=EVERY_KIND)
+    return {one.kind: one for one in reversed(listed) if approved.name in one.about}
 
 
 def changed_paths(context: AppContext, submission: Submission) -> set[str]:

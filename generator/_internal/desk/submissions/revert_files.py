@@ -1,4 +1,4 @@
-"""Recomputes the balances of later periods when an approved submission is reverted.
+"""Works out the files of a revert: the tables as they were, and the later balances that follow.
 
 A table "follows" when its balances or totals are derived from a changed table and are recomputed with it. The
 register is a village's publications.csv.
@@ -6,61 +6,100 @@ register is a village's publications.csv.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import date
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from generator._internal.desk.submissions.contacts import CONTACTS
-from generator._internal.desk.submissions.record_roots import RecordRoots
+from generator._internal.desk.submissions.publication_lines import without_lines
+from generator._internal.desk.submissions.record_roots import RecordRoot, RecordRoots
+from generator._internal.desk.submissions.submission import Submission
+from generator._internal.desk.submissions.submission_contents import SubmissionContents, merge_commit_of
 from generator._internal.desk.submissions.submission_message import csv_line
+from generator._internal.desk.submissions.submission_status import LapsedError, SubmissionRecord
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.write.follow_corrections import change_text, following_note
 from generator._internal.importer.write.later_tables import CarriedTable, Consequences, consequences_of
 from generator._internal.importer.write.register_entry import with_line
 from generator._internal.messages import _
-from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package, RegisterKind
-from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.publications_file import kept_register
+from generator._internal.records.stored_files import SALT_SUFFIX
 
 
-class UnconfirmedRevertError(GitRefusedError):
-    """A revert would change other tables too, and nobody has agreed to that yet."""
+def _changed_since() -> LapsedError:
+    return LapsedError(_("这一份通过以后又改过，不能整份撤回。有错的，请交一份更正。"))
 
 
-@frozen
-class RevertRequest:
-    """Who asks for a revert, who signs it and when; ``is_confirmed`` once they know what else changes."""
+def restored_files(contents: SubmissionContents, stored: SubmissionRecord) -> dict[Path, bytes | None]:
+    """Return the files as they were before an approval; raises LapsedError if one has changed since."""
+    files = dict(_restored_lists(contents, stored))
+    for root in contents.record_roots.all():
+        files.update(_restored_in(contents.record_roots, root, stored))
+    return files
 
-    role: str
-    reviewer: str
-    day: date
-    is_confirmed: bool
+
+def _restored_in(
+    roots: RecordRoots, root: RecordRoot, stored: SubmissionRecord
+) -> Iterator[tuple[Path, bytes | None]]:
+    if (repository := root.repository) is None:
+        return
+    merge = stored.commit if repository is roots.main_repository else merge_commit_of(root, stored.number)
+    if merge is None:
+        return
+    for name in repository.changes(f"{merge}^1", merge):
+        if roots.is_mapping(root.folder / name):
+            continue
+        before, after, now = repository.read([f"{commit}:{name}" for commit in (f"{merge}^1", merge, "HEAD")])
+        if name.endswith("/publications.csv") and now is not None and after is not None:
+            versions = (now, before or after.splitlines(keepends=True)[0], after)
+            before = without_lines(*(kept_register(one, roots.open().catalogue) for one in versions))
+            if before is None:
+                raise _changed_since()
+        elif now != after:
+            raise _changed_since()
+        yield root.folder / name, before
+
+
+def _restored_lists(
+    contents: SubmissionContents, stored: SubmissionRecord
+) -> Iterator[tuple[Path, bytes | None]]:
+    """Yield the files in roots without git; a new list goes together with its salt."""
+    if not any(entry.is_apart or entry.has_parties for entry in stored.message.sheets):
+        return
+    tables = contents.read([(stored.number, stored.commit, stored.message)]).get(stored.number)
+    if tables is None:
+        raise GitRefusedError(detail=_("这次公开的个人名单不在这台电脑上，请在审核的那台电脑上撤回"))
+    # Those of an approval on another machine were never written here.
+    parties = [one for one in contents.parties(stored.number, stored.commit, tables) if one.now != one.before]
+    for table in (*tables, *parties):
+        if table.record_root.repository is not None or table.sheet.is_nil:
+            continue
+        if table.now != table.ours:
+            raise _changed_since()
+        yield table.location.path, table.before
+        if table.before is None:
+            yield table.location.path.with_name(f"{table.location.stem}{SALT_SUFFIX}"), None
 
 
 def following_files(
-    record_roots: RecordRoots,
-    paths: Sequence[str],
-    restored: Mapping[Path, bytes | None],
-    request: RevertRequest,
-) -> dict[Path, bytes]:
-    """Return the recomputed tables and their registers, once the tables at ``paths`` are ``restored``.
+    record_roots: RecordRoots, request: Submission, restored: Mapping[Path, bytes | None]
+) -> tuple[dict[Path, bytes], list[str]]:
+    """Return the recomputed tables with their registers, and a sentence on each other table affected.
 
-    Raises GitRefusedError if a later period would become invalid, and UnconfirmedRevertError if other tables
-    are affected and the request is not confirmed.
+    Raises GitRefusedError if a later period would become invalid.
     """
     config = record_roots.open()
     locations = [
         location
-        for location in map(record_roots.locate, paths)
+        for location in map(record_roots.locate, request.paths)
         if location.path in restored and location.item is not CONTACTS
     ]
     files: dict[Path, bytes] = {}
     notices: list[str] = []
-    for village in walk_county(config).villages:
+    for village in record_roots.counties().villages:
         in_village = [location for location in locations if location.folder == village.folder]
         if not in_village:
             continue
@@ -74,7 +113,7 @@ def following_files(
             for location in in_village
         ]
         package = PackageReader(config).read_package(village)
-        consequences = consequences_of(package, changes, config, request.day)
+        consequences = consequences_of(package, changes, config, request.moment.date())
         notices += _notices(consequences)
         register = record_roots.register_of(in_village[0])
         note = following_note(f"{changes[0].period.title}{changes[0].item.title}")
@@ -84,10 +123,7 @@ def following_files(
             if cells:
                 now = files.get(register) or restored.get(register) or register.read_bytes()
                 files[register] = _with_cells(record_roots, register, now, cells)
-    if notices and not request.is_confirmed:
-        text = _("还没有撤回，因为别的表也受影响。{notices}。核对无误的，请打勾，再撤回一次。")
-        raise UnconfirmedRevertError(text.format(notices=_("。").join(notices)))
-    return files
+    return files, notices
 
 
 def _notices(consequences: Consequences) -> Iterator[str]:
@@ -101,9 +137,7 @@ def _notices(consequences: Consequences) -> Iterator[str]:
         yield _("「{title}」跟着改：{change}").format(title=table.resource.title, change=change_text(table))
 
 
-def _register_cells(
-    table: CarriedTable, package: Package, request: RevertRequest, note: str
-) -> dict[str, str]:
+def _register_cells(table: CarriedTable, package: Package, request: Submission, note: str) -> dict[str, str]:
     """Return the register line of a recomputed table; {} for one that was never registered."""
     item, file_stem = table.resource.item, table.resource.stem
     attempts = [
@@ -118,7 +152,7 @@ def _register_cells(
         "类型": RegisterKind.CORRECTED,
         "编制": request.role,
         "审核": request.reviewer,
-        "审核日": request.day.isoformat(),
+        "审核日": request.moment.date().isoformat(),
         "说明": note,
     }
 

@@ -1,0 +1,57 @@
+"""Hands in the postings and reverts that an earlier release kept waiting as files."""
+
+from __future__ import annotations
+
+import json
+from datetime import datetime
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.submissions.plain_words import log_problem
+from generator._internal.desk.submissions.posting import Posting
+from generator._internal.desk.submissions.requests import posting_request, revert_request
+from generator._internal.desk.submissions.submission_service import GitRefusedError, SubmissionService
+from generator._internal.desk.submissions.submission_status import LapsedError
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.git.purge.purge_record import list_records
+from generator._internal.history.county_erasures import purged_lists
+from generator._internal.messages import _
+
+
+def convert_stored_requests(office: SubmissionService, config: CountyConfig, now: datetime) -> None:
+    """Turn each such file into a submission; one that is refused for now stays, and the log says why."""
+    folder = office.home / "follow-ups"
+    for path in sorted((*folder.glob("*.posting.json"), *folder.glob("*.revert.json"))):
+        try:
+            if not office.deletions.is_owed(path):
+                _convert(office, config, path, now)
+        except (LapsedError, ValueError, KeyError, TypeError):
+            pass  # nobody could have signed it
+        except (GitRefusedError, OSError) as problem:
+            log_problem(problem)
+            continue
+        office.deletions.delete(path)
+
+
+def _convert(office: SubmissionService, config: CountyConfig, path: Path, now: datetime) -> None:
+    by_slug = {submission_slug(one.name): one for one in office.submissions()}
+    approved, written = by_slug[path.name.partition(".")[0]], path.stat().st_mtime
+    role, fields, is_declined = json.loads(path.read_bytes())
+    moment = min(now, datetime.fromtimestamp(written, now.tzinfo))
+    roots = filter(None, (config.root, purged_lists(config.root, config.settings.private_content)))
+    if any(purge.stat().st_mtime > written for root in roots for purge in list_records(root)):
+        # What was typed before a purge may hold the erased value.
+        fields |= {"reason": _("（原来写的原因已经删去）"), "place": ""}
+    if "posted_from" in fields:
+        request = posting_request(
+            [approved],
+            Posting.read(fields["posted_from"], fields["posted_to"], fields["place"]),
+            role,
+            moment,
+            is_again="again" in fields,
+        )
+    else:
+        request = revert_request(approved, role, fields["reason"], moment)
+    asked = office.ask(request)
+    if is_declined:
+        office.decline(asked.name, approved.reviewer, moment)

@@ -1,0 +1,69 @@
+"""A desk of ca2d3983 opens with all that waited in it; ``counties/make-4-waiting.sh`` tells what that is."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.clerks import hand_in
+from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
+
+WAITING = RELEASED / "counties/ca2d3983-waiting"
+
+
+@pytest.fixture
+def work(tmp_path: Path) -> Path:
+    repo = unpack_county("ca2d3983", tmp_path)
+    repo.git(
+        "fetch", "--quiet", "--update-head-ok", str(WAITING / "more.bundle"), "refs/heads/*:refs/heads/*"
+    )
+    repo.git("reset", "--quiet", "--hard")
+    for kept in (COUNTIES["ca2d3983"], WAITING):
+        shutil.copytree(kept / "desk", tmp_path / "desk", dirs_exist_ok=True)
+    with closing(sqlite3.connect(tmp_path / "desk/accounts.sqlite")) as database:
+        database.executescript((COUNTIES["ca2d3983"] / "accounts.sql").read_text("utf-8"))
+    return tmp_path
+
+
+def start(work: Path) -> tuple[Person, Person]:
+    desk = Desk(work / "county", work / "desk")
+    clerk, supervisor = desk.browser(), desk.browser()
+    clerk.sign_in("clerk")
+    supervisor.sign_in("supervisor")
+    return clerk, supervisor
+
+
+def to_sign(supervisor: Person) -> list[str]:
+    return re.findall(r'href="(/review/\w+)"', supervisor.get("/review").html)
+
+
+def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Path):
+    clerk, supervisor = start(work)
+    (draft,) = set(re.findall(r'href="(/works/\w{16})"', clerk.get("/").html))
+    (declined,) = set(re.findall(r'href="(/review/\w+)">去看看', clerk.get("/").html))
+    assert re.search("已退回.*2026-04-01.*老地方", clerk.get(declined).text)
+    assert sum("71914.25" in supervisor.get(f"{one}/original").text for one in to_sign(supervisor)) == 1
+
+    hand_in(clerk, clerk.get(draft))
+    assert [supervisor.post(one, {"passphrase": PASSWORD}).status for one in to_sign(supervisor)] == [302] * 4
+
+    village = work / "county/content/dong/xi"
+    assert "3300" in (village / "debts/2026Q3.csv").read_text("utf-8")
+    assert ",900.00," in (village / "finance/2026-11.csv").read_text("utf-8")
+    assert ",2026-11-22,2026-12-07,村口公开栏," in (village / "publications.csv").read_text("utf-8")
+    assert not (village / "debts/2026Q2.csv").exists() and "拿错了表" in clerk.get("/done").text
+
+
+def test_a_conversion_that_was_cut_short_doubles_nothing(work: Path):
+    start(work)
+    shutil.copytree(WAITING / "desk/follow-ups", work / "desk/follow-ups", dirs_exist_ok=True)
+
+    _clerk, supervisor = start(work)
+
+    assert (len(to_sign(supervisor)), list(work.glob("desk/follow-ups/*"))) == (3, [])
