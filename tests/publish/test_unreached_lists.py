@@ -182,7 +182,7 @@ def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publish
     county.deploy("staged")
 
     said = capsys.readouterr().out
-    assert "备好（日志第 2 条）" in said and "日志校验值" in said
+    assert "备好（日志第 2 条）" in said and "校验值" not in said
     assert [words for words in ("新增", "有变动的网站", "根目录") if words in said] == []
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import click
 
-from generator._internal.commands.terminal import draw_progress, warn, write
+from generator._internal.commands.terminal import QUIET, draw_progress, warn, write
 from generator._internal.config.settings import Settings
 from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.model.publication_log import CHINA
@@ -91,7 +91,7 @@ def show_progress(done: int, total: int, name: str) -> None:
     """Say on standard error how much of something long is done; a terminal shows it in one line."""
     if sys.stderr.isatty():
         draw_progress(done, total, name)
-    elif done == total or done % 50 == 0:
+    elif done % 50 == 0 or (done == total and not os.environ.get(QUIET)):
         warn(f"{done}/{total}")
 
 

@@ -8,14 +8,16 @@ import sys
 
 import click
 
-from generator._internal.messages import for_user
+from generator._internal.messages import _, for_user
 from generator._internal.system.console import Console
+from generator._internal.system.verbose import is_verbose
 
+# Set by hooks, and by a publication at a terminal: what went well is not told step by step.
+QUIET = "CUNWU_QUIET"
 # Characters that steer a terminal, or turn the text around.
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]|\r(?!\n|$)")
-_LEAD = re.compile(r".+?(?=：|: |$)")
 _CLEAR = "\r\033[K"
-_BAR = 24
+_BAR, _LONGEST_DRAWN = 24, 56
 
 
 def say(text: str, colour: str = "") -> None:
@@ -23,14 +25,25 @@ def say(text: str, colour: str = "") -> None:
     _print(text, colour, err=False)
 
 
-def warn(text: str, colour: str = "") -> None:
+def warn(text: str) -> None:
     """Print a line to standard error."""
-    _print(text, colour, err=True)
+    _print(text, "", err=True)
+
+
+def detail(text: str) -> None:
+    """Print a line that a hook, or a publication at a terminal, leaves to --verbose."""
+    if is_verbose() or not os.environ.get(QUIET):
+        say(text)
+
+
+def is_watched() -> bool:
+    """Return whether a person reads along; some pipelines have a terminal too."""
+    return sys.stdout.isatty() and not os.environ.get("CI")
 
 
 def write(part: str | bytes) -> None:
     """Print a part of a report or a file, which a pipe gets as it is."""
-    click.echo(escaped(part) if isinstance(part, str) and sys.stdout.isatty() else part, nl=False)
+    click.echo(_coloured(escaped(part)) if isinstance(part, str) and sys.stdout.isatty() else part, nl=False)
 
 
 def escaped(text: str) -> str:
@@ -39,23 +52,40 @@ def escaped(text: str) -> str:
 
 
 def draw_progress(done: int, total: int, name: str = "") -> None:
-    """Draw a bar on a terminal; the next line, or the end of the work, takes it away."""
-    if _can_draw():
-        bar = f"[{'=' * (_BAR * done // total) + '>':<{_BAR}}] {done}/{total} " if done < total else ""
-        click.echo(_CLEAR + (bar and bar + escaped(for_user(name))[:20]), nl=False, err=True)
+    """Draw a bar on a terminal, until the work is done."""
+    bar = "=" * (_BAR * done // max(total, 1)) + ">"
+    _draw(f"[{bar:<{_BAR}}] {done}/{total} " + name if done < total else "")
 
 
-def _can_draw() -> bool:
-    return sys.stderr.isatty() and os.environ.get("TERM") != "dumb"
+def _begin_step(heading: str) -> None:
+    (_draw if is_watched() and not is_verbose() else say)(heading)
+
+
+def _draw(text: str) -> None:
+    """Show ``text`` on a terminal until the next line takes its place."""
+    if sys.stderr.isatty() and os.environ.get("TERM") != "dumb":
+        click.echo(f"{_CLEAR}{escaped(for_user(text))[:_LONGEST_DRAWN]}\r", nl=False, err=True)
 
 
 def _print(text: str, colour: str, *, err: bool) -> None:
     text = escaped(for_user(text))
-    draw_progress(0, 0)
-    # click takes the colour out again where the stream is no terminal.
-    if colour and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb":
-        text = _LEAD.sub(lambda lead: click.style(lead[0], fg=colour, bold=True), text, count=1)
+    if (sys.stderr if err else sys.stdout).isatty():
+        _draw("")
+        text = _coloured(text, colour)
     click.echo(text, err=err)
 
 
-TERMINAL = Console(say, warn)
+def _coloured(text: str, lead: str = "") -> str:
+    """Return ``text`` with its ``lead`` in that colour, or else severities, marks and addresses in theirs."""
+    if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
+        return text
+    error, warning = (re.escape(for_user(word)) for word in (_("错误"), _("提醒")))
+    marks = (
+        rf"(?P<red>\b{error}(?=[:：])|\^+$)|(?P<yellow>\b{warning}(?=[:：]))"
+        r"|(?P<blue>^[ \d]{7}\|)|(?P<cyan>https?://[!-~]+)|(?P<green>(?<=→ )[-\d.,]+)"
+    )
+    pattern = rf"(?P<{lead}>\A[^:：]+)" if lead else marks
+    return re.sub(pattern, lambda mark: click.style(mark[0], mark.lastgroup, bold=True), text, flags=re.M)
+
+
+TERMINAL = Console(say, warn, _begin_step)

@@ -73,11 +73,12 @@ def check_county(
     workers: int,
     below: Sequence[str] = (),
     progress: Callable[[int, int], None] = lambda done, total: None,
-    loaded: tuple[CountyConfig, County] | None = None,
+    loaded: tuple[CountyConfig, County | None] | None = None,
+    checked: Callable[[int, int], None] = lambda done, total: None,
 ) -> CheckResult[FindingStore]:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
-    ``progress(done, total)`` reports on the stored receipts that have not been scanned before.
+    ``progress(done, total)`` reports on receipts that have not been scanned before, ``checked`` on villages.
     ``loaded`` holds the county's configuration and villages, if the caller has them already.
     """
     config, county = loaded or (load_config(root), None)
@@ -93,7 +94,8 @@ def check_county(
     succession = _succession_findings(county, villages, job)
     findings, rows = _store((*county.findings, *leaks, *succession), below), 0
     results = parallel_map(_village_findings, villages, workers=workers, make_state=partial(CheckWorker, job))
-    for found, village_rows in results:
+    for done, (found, village_rows) in enumerate(results, 1):
+        checked(done, len(villages))
         findings.merge(found)
         rows += village_rows
     return CheckResult(findings, len(villages), rows)

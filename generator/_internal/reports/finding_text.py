@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from generator._internal.messages import _
-from generator._internal.model.finding import Finding
+from generator._internal.model.finding import Finding, Place
 
 SHOWN_ALIKE = 20  # findings listed per file and code; the rest are only counted
 
@@ -38,13 +38,19 @@ def line_with_file(finding: Finding) -> str:
     return f"{finding.place.file} {finding_line(finding)}"
 
 
-def finding_lines(findings: Iterable[Finding], rest: str, limit: int | None) -> Iterator[str]:
+def finding_lines(
+    findings: Iterable[Finding],
+    rest: str,
+    limit: int | None,
+    sources: Mapping[Place, list[str]] | None = None,
+) -> Iterator[str]:
     """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line."""
     count_by_code: Counter[str] = Counter()
     for finding in findings:
         count_by_code[finding.code] += 1
         if limit is None or count_by_code[finding.code] <= limit:
             yield f"  {finding_line(finding)}"
+            yield from (sources or {}).get(finding.place, ())
     for code, count in count_by_code.items():
         if limit is not None and count > limit:
             yield "  " + rest.format(count=count - limit, code=code)

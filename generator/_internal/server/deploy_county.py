@@ -406,7 +406,9 @@ class _Deployment(JobRun):
             with self.step(_("公开日志没有推送回去，见上面")):
                 require_own_commits(job.root, "origin", main)
             with self.step(failure):
-                self.console.say(push_lines(job.root, "origin", main))
+                pushed = push_lines(job.root, "origin", main)
+            if not job.is_server:
+                self.console.say(pushed)
 
     def finish_build(self) -> None:
         """Build what no reader waits for, and what the next publication would have to wait for."""

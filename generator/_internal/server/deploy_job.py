@@ -61,7 +61,7 @@ class JobRun:
     def step(self, failure: str, *, title: str = "") -> Iterator[None]:
         """Print any error of the block, and raise StepError with ``failure`` in its place."""
         if title:
-            self.console.say(f"== {title}")
+            self.console.begin("== " + title)
         try:
             yield
         except (StepError, BrokenPipeError):

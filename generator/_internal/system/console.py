@@ -9,10 +9,11 @@ from generator._internal.model.frozen import frozen
 
 @frozen
 class Console:
-    """Takes lines: ``say`` those of standard output, ``warn`` those of standard error."""
+    """Takes lines: ``say`` those of standard output, ``warn`` those of standard error, ``begin`` headings."""
 
     say: Callable[[str], None]
     warn: Callable[[str], None]
+    begin: Callable[[str], None] = lambda heading: None
 
     def relay(self, output: str) -> None:
         """Say what another program printed."""

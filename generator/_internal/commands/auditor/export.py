@@ -13,7 +13,7 @@ from generator._internal.commands.common_options import (
     root_option,
     settings_without_lists,
 )
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import draw_progress, say, warn
 from generator._internal.messages import N_, _
 
 _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
@@ -39,7 +39,7 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     from generator._internal.exports.export_county import export_county
 
     day = effective_date(as_of, settings_without_lists(root).as_of)
-    result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES)
+    result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES, progress=draw_progress)
     say(
         _("已导出 {villages} 个村（含乡镇、县）共 {rows} 行到 {folder}").format(
             villages=result.villages, rows=result.rows, folder=target

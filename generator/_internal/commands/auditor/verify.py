@@ -13,7 +13,7 @@ from pathlib import Path
 import click
 
 from generator._internal.commands.common_options import effective_date, root_option
-from generator._internal.commands.terminal import say
+from generator._internal.commands.terminal import detail, say
 from generator._internal.messages import N_, _
 from generator._internal.publish.http_client import is_web_address
 from generator._internal.publish.verify.verify_county import (
@@ -23,6 +23,7 @@ from generator._internal.publish.verify.verify_county import (
 )
 from generator._internal.reports.finding_json import finding_as_dict
 from generator._internal.reports.finding_text import line_with_file
+from generator._internal.system.verbose import is_verbose
 
 _MAX_LISTED = 50
 
@@ -66,7 +67,8 @@ def verify(
     """Check SITE, a folder or an address (without it the log alone); exit 1 on any mismatch."""
     if site is not None and not is_web_address(site) and not Path(site).is_dir():
         raise click.UsageError(_("找不到 {path}").format(path=site))
-    options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all)
+    notes_head = is_verbose() or form == "json"
+    options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
     result = verify_county(root, options, effective_date(None, None))
     print_verification(result, form)
     if any(finding.is_error for finding in result.findings):
@@ -81,7 +83,7 @@ def print_verification(result: Verification, form: str = "text") -> None:
         say(json.dumps(report, ensure_ascii=False, indent=1))
         return
     for line in notes:
-        say(line)
+        detail(line)
     errors = sum(finding.is_error for finding in findings)
     for finding in sorted(findings, key=lambda finding: not finding.is_error)[:_MAX_LISTED]:
         say(line_with_file(finding))
@@ -90,6 +92,6 @@ def print_verification(result: Verification, form: str = "text") -> None:
     if len(findings) > errors:
         say(_("提醒 {count} 处，不影响核对的结果").format(count=len(findings) - errors))
     if errors:
-        say(_("不相符 {count} 处").format(count=errors))
+        say(_("不相符 {count} 处").format(count=errors), "red")
     else:
-        say(_("这次看过的都相符") if result.skipped else _("全部相符"))
+        detail(_("这次看过的都相符") if result.skipped else _("全部相符"))

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from generator._internal.checks.arithmetic.continuity import Continuity
+from generator._internal.commands.common_options import show_progress
 from generator._internal.commands.terminal import warn
 from generator._internal.importer.documents.import_documents import DocumentImport
 from generator._internal.importer.folders.import_batches import import_batch, sorting_context
@@ -32,7 +33,6 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import UNSTATED
 from generator._internal.records.standing_files import stored_file
 
-_PROGRESS_STEP = 100
 _MAX_NAMES_LISTED = 20
 _SECTIONS = {
     "errors": N_("要改的（改好再导入一次，已经收下的不会重复）"),
@@ -156,8 +156,7 @@ def import_folder(
     context, entries = sorting_context(run), []
     for number, file in enumerate(files, 1):
         entries.append(sort_file(file, run.options.asked, context))
-        if number % _PROGRESS_STEP == 0 or number == len(files):
-            warn(_("已看过 {done}/{total} 个文件").format(done=number, total=len(files)))
+        show_progress(number, len(files), "")
     originals, copies = without_copies(entries)
     summary.sections["copies"] = _shortened([f"{copy} = {name}" for copy, name in copies.items()])
     summary.sections["unread"] = _shortened(unread)

@@ -21,7 +21,7 @@ from generator._internal.commands.common_options import (
     show_progress,
     workers_option,
 )
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import detail, is_watched, say, warn
 from generator._internal.messages import N_, _
 
 if TYPE_CHECKING:
@@ -104,6 +104,8 @@ def build(
     report = build_and_report(
         root, executor, as_of=as_of, wait=wait, is_whole=is_whole, has_audit_site=not preview
     )
+    if is_watched() and (front := BuildPaths.below(root).site / "index.html").is_file():
+        say(_("请看：{address}").format(address=front))
     if report.failures or (report.errors and not preview):
         raise SystemExit(1)
 
@@ -140,7 +142,7 @@ def build_and_report(
         has_audit_site=has_audit_site,
     )
     clear_expired_posters(root)
-    print_report(report, time.monotonic() - started)
+    print_report(report, time.monotonic() - started, root)
     # By this file a county's own ci/publish.sh of an earlier version tells a crash from bad records.
     crash_marker = BuildPaths.below(root).states / "crashed"
     if report.failures:
@@ -180,8 +182,8 @@ def _staging(root: Path, address: str, endpoint: str) -> StagingUploader:
     )
 
 
-def print_report(report: BuildReport, seconds: float) -> None:
-    """Say what a build did, and what it left undone."""
+def print_report(report: BuildReport, seconds: float, root: Path | None = None) -> None:
+    """Say what a build did, and what it left undone; errors quote the records below ``root``."""
     say(
         _(
             "生成 {built} 个网站（{pages} 页），{unchanged} 个没有变化；"
@@ -193,7 +195,8 @@ def print_report(report: BuildReport, seconds: float) -> None:
             changed=report.changed,
             removed=report.removed,
             seconds=seconds,
-        )
+        ),
+        "green",
     )
     if report.staged:
         say(
@@ -210,15 +213,21 @@ def print_report(report: BuildReport, seconds: float) -> None:
                 name=withheld.name, slug=withheld.slug
             )
         )
-    from generator._internal.reports.finding_text import line_with_file
-
     if not report.errors and not report.warnings:
-        say(_("没有发现问题"))
+        detail(_("没有发现问题"))
         return
-    say(
-        _("错误 {errors} 处，提醒 {warnings} 处；详情请运行 cunwu check").format(
-            errors=len(report.errors), warnings=report.warnings
-        )
-    )
-    for finding in (*report.errors, *report.reminders):
-        warn(f"  {line_with_file(finding)}")
+    from generator._internal.builder.config_cache import load_county
+    from generator._internal.reports.finding_text import by_file, line_with_file
+    from generator._internal.reports.source_lines import SourceLines
+
+    sources = SourceLines(load_county(root)[0]) if root and report.errors else None
+    for file, findings in by_file((*report.errors, *report.reminders)):
+        quoted = sources.of(file, findings) if sources else {}
+        for finding in findings:
+            for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
+                warn(line)
+    if report.warnings:
+        summary = _("错误 {errors} 处，提醒 {warnings} 处；详情请运行 cunwu check")
+    else:
+        summary = _("错误 {errors} 处，提醒 {warnings} 处")
+    say(summary.format(errors=len(report.errors), warnings=report.warnings))

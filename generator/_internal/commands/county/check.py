@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from datetime import date
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -23,7 +24,8 @@ from generator._internal.commands.common_options import (
     workers_option,
     write_report_parts,
 )
-from generator._internal.commands.terminal import warn
+from generator._internal.commands.terminal import detail, draw_progress, warn
+from generator._internal.config.county_config import load_config
 from generator._internal.git.repository_health import require_readable_head
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import Finding, SetupError
@@ -33,6 +35,9 @@ from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator._internal.reports.report_formats import REPORTS
 from generator._internal.system.atomic_write import write_atomic
+
+if TYPE_CHECKING:
+    from generator._internal.reports.source_lines import SourceLines
 
 # A commit waits for this many villages at most.
 _STAGED_VILLAGES = 10
@@ -86,12 +91,13 @@ def check(
     if staged and (paths or fixes or validates or span is not None):
         raise click.UsageError(_("--staged 不能和路径、--fix、--frictionless、--range 一起写"))
     if staged:
-        errors = _staged_errors(root, as_of)
+        errors, sources = _staged_errors(root, as_of)
         count = sum(finding.is_error for finding in errors)
         summary = _("记录有 {count} 处错误。不影响提交，请改好后再提交一次").format(count=count)
         if errors or form != "text":
             write_report_parts(
-                report_parts(form, errors, summary if errors else "", shows_all=shows_all), output
+                report_parts(form, errors, summary if errors else "", shows_all=shows_all, sources=sources),
+                output,
             )
         raise SystemExit(1 if errors else 0)
     if span is not None and fixes:
@@ -111,7 +117,10 @@ def check(
             )
         else:
             summary = permission_summary(root, span, found)
-        write_report_parts(report_parts(form, found, summary, shows_all=True), output)
+        if found or output or form != "text":
+            write_report_parts(report_parts(form, found, summary, shows_all=True), output)
+        else:
+            detail(summary)
         if reports:
             for kind, name in _HOST_REPORTS.items():
                 write_report_parts(report_parts(kind, found, summary, shows_all=True), reports / name)
@@ -129,14 +138,16 @@ def check(
     below = _display_paths(paths, root)
     if fixes:
         _fix_files(root, below)
+    # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
+    loaded = load_county(root) if below else (load_config(root), None)
     result = check_county(
         root,
         as_of=day,
         workers=workers or os.cpu_count() or 1,
         below=below,
         progress=show_pictures_read,
-        # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
-        loaded=load_county(root) if below else None,
+        loaded=loaded,
+        checked=draw_progress,
     )
     findings = result.findings
     if validates:
@@ -144,7 +155,12 @@ def check(
 
         findings.add(validate_county(root, below))
     summary = summary_line(findings, result.villages, result.rows)
-    write_report_parts(report_parts(form, findings, summary, shows_all=shows_all), output)
+    sources = None
+    if findings and form == "text":
+        from generator._internal.reports.source_lines import SourceLines
+
+        sources = SourceLines(loaded[0])
+    write_report_parts(report_parts(form, findings, summary, shows_all=shows_all, sources=sources), output)
     if findings.errors:
         raise SystemExit(1)
 
@@ -170,9 +186,9 @@ def _brought(root: Path, span: str, as_of: date | None, workers: int | None) -> 
     return brought_findings(root, *_ends(span), day=day, workers=workers or os.cpu_count() or 1) + unenforced
 
 
-def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
-    """Return the errors of the next commit; of a commit to many villages, only those of the first."""
-    from generator._internal.git.run_git import run_git
+def _staged_errors(root: Path, as_of: date | None) -> tuple[list[Finding], SourceLines | None]:
+    """Return the next commit's errors and lines; of a commit to many villages, only those of the first."""
+    from generator._internal.git.run_git import run_git, try_git
 
     top = _repository_and_prefix(root)[0]
     listed = run_git(top, "diff", "--cached", "--name-only", "--no-renames", "-z", in_hook=True)
@@ -180,8 +196,9 @@ def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
     # A hook runs at the top of the repository, which may lie above the county.
     found = next(filter(None, map(county_around, paths)), None)
     if found is None or not found.is_relative_to(top):
-        return []
+        return [], None
     from generator._internal.builder.config_cache import load_county
+    from generator._internal.reports.source_lines import SourceLines
     from generator._internal.reports.staged_check import staged_errors
 
     config, county = load_county(found)
@@ -192,12 +209,16 @@ def _staged_errors(root: Path, as_of: date | None) -> list[Finding]:
     villages = [one for one in county.villages if config.settings.content / one.folder in folders]
     if len(villages) > _STAGED_VILLAGES:
         warn(_("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES))
-    return list(map(masked, staged_errors(top, paths, config, county, villages[:_STAGED_VILLAGES], day)))
+
+    def read_staged(path: Path) -> bytes:
+        return try_git(top, "cat-file", "blob", f":{path.relative_to(top).as_posix()}", in_hook=True).stdout
+
+    errors = staged_errors(top, paths, config, county, villages[:_STAGED_VILLAGES], day)
+    return list(map(masked, errors)), SourceLines(config, read_staged)
 
 
 def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     """Write the canonical form of the tables ``below`` these paths, and name each one."""
-    from generator._internal.config.county_config import load_config
     from generator._internal.records.fix_files import canonical_files
 
     for file, content in canonical_files(load_config(root), below):
@@ -206,7 +227,14 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
         warn(_("已改写成规范写法：{path}").format(path=file.display_path))
 
 
-def report_parts(form: str, findings: Collection[Finding], summary: str, *, shows_all: bool) -> Iterator[str]:
+def report_parts(
+    form: str,
+    findings: Collection[Finding],
+    summary: str,
+    *,
+    shows_all: bool,
+    sources: SourceLines | None = None,
+) -> Iterator[str]:
     """Yield the report in the format that is asked for."""
     if form in REPORTS:
         yield REPORTS[form](findings, _("村务公开检查"), summary)
@@ -218,7 +246,8 @@ def report_parts(form: str, findings: Collection[Finding], summary: str, *, show
         limit = None if shows_all else SHOWN_ALIKE
         rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --all 全部列出")
         for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
-            yield "".join(f"{line}\n" for line in (file, *finding_lines(found, rest, limit)))
+            lines = finding_lines(found, rest, limit, sources.of(file, found) if sources else None)
+            yield "".join(f"{line}\n" for line in (file, *lines))
         yield f"{summary}\n"
 
 

@@ -19,6 +19,7 @@ from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import is_name, with_administrator
 from generator._internal.config.site_address import NO_ADDRESS, is_address
+from generator._internal.formats.cells.quoting import typed
 from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import require_recent_git
 from generator._internal.messages import N_, _, for_user
@@ -45,6 +46,7 @@ from generator._internal.scaffold.init_answers import (
 from generator._internal.scaffold.plan_villages import listed_county, plan_villages
 from generator._internal.scaffold.template_files import HOSTS
 from generator._internal.scaffold.village_list import read_village_list
+from generator._internal.system.verbose import log_step
 
 
 @click.command()
@@ -130,16 +132,11 @@ def init(
         commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)
+    log_step(f"git {commit}, cunwu {installed}")
+    created = _("已建立 {folder}：{count} 个公开项目，{townships} 个乡镇")
     say(
-        _(
-            "已建立 {folder}（提交 {commit}）：{count} 个公开项目，{townships} 个乡镇，程序 {engine} 版"
-        ).format(
-            folder=folder,
-            commit=commit[:7],
-            count=len(config.kept_items()),
-            townships=len(county.townships),
-            engine=installed,
-        )
+        created.format(folder=folder, count=len(config.kept_items()), townships=len(county.townships)),
+        "green",
     )
     if answers is not None and answers.villages:
         text = _("照名单建了 {count} 个村（社区），网址名是村名的拼音")
@@ -246,17 +243,20 @@ def _setting_path(path: Path, folder: Path) -> str:
 
 
 def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None) -> None:
-    say(_("已装好钩子：有个人信息的提交和推送会被拦下"))
     if answers is None:
         say(_("这是演示县，数据全部是虚构的。看网站：cunwu serve --root {folder}").format(folder=folder))
         return
     say(_("不公开的名单在另一个仓库：{private}").format(private=private))
-    say(_("审核人由管理员批准：在全县的填报台上发邀请，或者 cunwu admit 申请码"))
-    say(_("接下来："))
+    say(_("接下来："), "green")
+    say(f"  cd {typed(str(folder))}")
+    township = answers.townships[0] if answers.townships else None
+    village = _("{township}/网址名").format(township=township.folder if township else "*")
     if answers.villages:
-        first = _("  1. 看一看网站：cunwu serve --root {folder}")
+        village = f"{answers.villages[0].township}/{answers.villages[0].slug}"
+    elif township:
+        say(_("  建村：cunwu new-village {township} 网址名 村名 区划代码").format(township=township.folder))
     else:
-        first = _("  1. 建村：cunwu new-village --villages 名单.xlsx --root {folder}")
-    say(first.format(folder=folder))
-    say(_("  2. 写谁负责哪些村：{file}").format(file=folder / "site_config" / "people.yaml"))
-    say(_("  3. 送到服务器，自动检查、生成、发布：cunwu sync 仓库地址 --root {folder}").format(folder=folder))
+        say(_("  建村：cunwu new-village --villages 名单.xlsx"))
+    ledger = _("  写账：content/{village}/finance/{month}.csv，表头是 日期,摘要,收入,支出")
+    say(ledger.format(village=village, month=f"{answers.start:%Y-%m}"))
+    say(_("  看网站：cunwu serve"))

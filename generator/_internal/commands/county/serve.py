@@ -14,7 +14,7 @@ from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import draw_progress, say, warn
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.settings import load_settings
 from generator._internal.messages import N_, _
@@ -67,9 +67,10 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         as_of=lambda settings: effective_date(as_of, settings.as_of),
         audit_step=AUDIT_STEP,
         is_whole=emptied is not None and emptied.resolve() == paths.site.resolve(),
+        progress=draw_progress,
         today=effective_date(None, None),
     )
-    print_report(report, time.monotonic() - started)
+    print_report(report, time.monotonic() - started, root)
     settings = load_settings(root)
     if settings.lacks_lists:
         warn(_("这里没有名单的仓库，不查名单，网页上也不显示"))

@@ -18,7 +18,7 @@ import click
 
 from generator._internal.commands.click_messages import translated_command
 from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
 from generator._internal.messages import N_, _
@@ -116,7 +116,7 @@ def scan(
     else:
         for line in report_lines(reported):
             say(line)
-        say(summary_line(reported, tally))
+        (say if reported or tally.unseen else detail)(summary_line(reported, tally))
     if has_errors(reported):
         raise SystemExit(1)
 

@@ -19,7 +19,7 @@ from generator._internal.commands.common_options import (
 from generator._internal.commands.county.build import build_and_report, build_quietly
 from generator._internal.commands.server.publish import publish_and_report
 from generator._internal.commands.server.publish_common import publish_options
-from generator._internal.commands.terminal import TERMINAL, say
+from generator._internal.commands.terminal import QUIET, TERMINAL, draw_progress, is_watched, say
 from generator._internal.formats.ocr.reader import use_models
 from generator._internal.model.finding import HaltError
 from generator._internal.model.frozen import frozen
@@ -27,6 +27,7 @@ from generator._internal.publish.releases.check_release import ReleaseProblems
 from generator._internal.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator._internal.server.deploy_county import deploy_county
 from generator._internal.server.deploy_job import DeployJob
+from generator._internal.system.verbose import is_verbose
 
 # Output, and the program's own folders.
 NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")
@@ -36,7 +37,7 @@ NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache
 @click.argument("target", type=click.Path(readable=False, path_type=Path))
 @root_option
 def deploy(target: Path, root: Path) -> None:
-    """Publish the committed records below TARGET, and end with a status line."""
+    """Publish the committed records below TARGET, and in a pipe end with a status line."""
     given = {name: value for name, value in os.environ.items() if value}
     job = DeployJob(
         root=root,
@@ -54,8 +55,13 @@ def deploy(target: Path, root: Path) -> None:
         is_staged="CUNWU_STAGED" in given,
         is_scheduled="schedule" in (given.get("GITHUB_EVENT_NAME"), given.get("CI_PIPELINE_SOURCE")),
     )
+    if is_watched():
+        os.environ[QUIET] = "1"
     result = deploy_county(job, JobVerbs(job), TERMINAL)
-    say(result.outcome.line)
+    if is_watched():
+        draw_progress(0, 0)
+    else:
+        say(result.outcome.line)
     raise SystemExit(result.exit_code)
 
 
@@ -95,7 +101,7 @@ class JobVerbs:
         from generator._internal.commands.auditor.verify import print_verification
         from generator._internal.publish.verify.verify_county import VerifyOptions, verify_county
 
-        options = VerifyOptions(site, skips_lists=skips_lists)
+        options = VerifyOptions(site, skips_lists=skips_lists, notes_head=is_verbose())
         result = verify_county(self.job.root, options, effective_date(None, None))
         print_verification(result)
         return {finding.code for finding in result.findings if finding.is_error}

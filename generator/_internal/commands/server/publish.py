@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 import time
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
+from itertools import islice
 from pathlib import Path
 
 import click
@@ -26,7 +28,7 @@ from generator._internal.commands.server.publish_common import (
     push_option,
     sign_option,
 )
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
@@ -43,9 +45,12 @@ from generator._internal.publish.releases.release_notice import notice_lines
 from generator._internal.publish.releases.rollback_site import RollbackResult, keep_rollback
 from generator._internal.publish.releases.stricter_rules import note_phones
 from generator._internal.publish.serving_rules import temporary_lists, temporary_pages_pattern
-from generator._internal.records.find_files import office_phones
+from generator._internal.records.find_files import County, office_phones
+from generator._internal.records.record_path import stored_subject
 from generator._internal.server.copy_release import mirror_targets, put_on_branch
 from generator._internal.system.disk_errors import publish_disk_errors
+
+_MOST_PAGES = 4
 
 
 @click.command()
@@ -158,7 +163,23 @@ def publish_and_report(
         _print_published(result, time.monotonic() - started, options.tsa_url, target)
     for line in notice_lines(result.notice, target):
         warn(line)
+    if isinstance(result, PublishResult) and options.county and not is_staged:
+        pages = list(islice(_changed_pages(config, options.county, result), _MOST_PAGES + 1))
+        url = config.settings.site_url
+        for page in pages if 0 < len(pages) <= _MOST_PAGES else [""]:
+            address = f"{url.rstrip('/')}/{page}" if url else target / "current" / page / "index.html"
+            say(_("请看：{address}").format(address=address))
     return result
+
+
+def _changed_pages(config: CountyConfig, county: County, result: PublishResult) -> Iterator[str]:
+    """Yield the pages of the records that a publication added or changed."""
+    slugs = {village.folder: village.slug for village in county.villages}
+    for path in filter(result.entry.changes.get, result.entry.changes):
+        record = stored_subject(path, config)
+        page = f"{slugs.get(record.village)}/{record.name}/{record.stem}/"
+        if record.item and (result.folder / page).is_dir():
+            yield page
 
 
 def _publish_or_hold(
@@ -195,10 +216,11 @@ def _print_published(result: PublishResult, seconds: float, authority: str, targ
             removed=result.change.removed,
             same=result.change.same,
             seconds=seconds,
-        )
+        ),
+        "green",
     )
     print_publication(result, authority)
-    say(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
+    detail(_("网站服务器的根目录请指向 {folder}").format(folder=target / "current"))
 
 
 def _copy_to_branch(

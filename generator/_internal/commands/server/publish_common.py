@@ -12,7 +12,7 @@ import click
 
 from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.commands.common_options import day_of_lists, effective_date
-from generator._internal.commands.terminal import say, warn
+from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.git.proved_authors import known_pushes
 from generator._internal.git.purge.purge_record import ALLOWED
@@ -30,6 +30,7 @@ from generator._internal.publish.releases.publish_site import PublishOptions, Pu
 from generator._internal.publish.releases.release_folders import KEEP
 from generator._internal.publish.releases.stricter_rules import stricter_digest
 from generator._internal.records.find_files import County, office_phones, walk_county
+from generator._internal.system.verbose import is_verbose
 
 _MAX_FINDINGS_LISTED = 20
 _MAX_VILLAGES_LISTED = 10
@@ -106,13 +107,14 @@ def print_publication(done: PublishResult, tsa_url: str = "") -> None:
         say(message.format(count=len(names), names=listed))
     if done.is_early:
         warn(_("提醒：这台电脑的时钟比日志的上一条还早，请核对时钟；先后以序号为准，日志照样成立"))
-    say(_("日志校验值 {head}").format(head=done.entry.digest))
+    if is_verbose():
+        say(_("日志校验值 {head}").format(head=done.entry.digest))
     if done.signer:
-        say(_("已签名：{signer}").format(signer=done.signer))
+        detail(_("已签名：{signer}").format(signer=done.signer))
     if done.timestamp_error:
         warn(_("没有盖上时间戳：{problem}").format(problem=done.timestamp_error))
     elif tsa_url:
-        say(_("已盖时间戳"))
+        detail(_("已盖时间戳"))
 
 
 def push_log(root: Path, number: int) -> None:

@@ -79,5 +79,7 @@ def lacks_backup(output: Iterable[str]) -> bool:
 
 
 def without_status(output: Iterable[str]) -> list[str]:
-    """Return the lines of a push that are meant for people."""
-    return [line for line in output if STATUS not in line]
+    """Return the lines of a push that are meant for people: no status, and no heading of a step."""
+    return [
+        line for line in output if STATUS not in line and not line.removeprefix("remote: ").startswith("== ")
+    ]

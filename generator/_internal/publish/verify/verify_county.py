@@ -74,6 +74,7 @@ class VerifyOptions:
     skips_history: bool = False
     skips_lists: bool = False
     reads_all: bool = False
+    notes_head: bool = True
 
 
 @frozen
@@ -117,11 +118,8 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     manifest_metadata = manifest.facts if manifest is not None else None
     findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
     if log is not None:
-        notes.append(
-            _("日志 {count} 条，校验值 {head}").format(
-                count=len(entries), head=entries[-1].digest if entries else "-"
-            )
-        )
+        note = _("日志 {count} 条，校验值 {head}") if options.notes_head else _("日志 {count} 条")
+        notes.append(note.format(count=len(entries), head=entries[-1].digest if entries else "-"))
     if site:
         notes += (*_rollback_notes(read, entries), *kept_notes(manifest, entries))
         findings += report_purges(root, entries, notes.append, lists_folder(root))

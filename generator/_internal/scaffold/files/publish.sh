@@ -17,7 +17,8 @@ set -u
 target=${1:?用法：sh ci/publish.sh 目标文件夹}
 program=${CUNWU:-cunwu} # 路径里可以有空格以外的任何字
 served=$(readlink "$target/current")
-echo "cunwu-status: started"
+status() { [ -t 1 ] && [ -z "${CI:-}" ] || echo "cunwu-status: $1"; } # 给别的程序读的
+status started
 $program deploy -- "$target"
 code=$?
 
@@ -29,8 +30,10 @@ case $code in
     *) why="程序中途停了（退出码 $code），请再运行一次" code=1 ;;
 esac
 if [ -z "${CUNWU_STAGED:-}" ] && [ "$served" != "$(readlink "$target/current")" ]; then
-    printf '已经发布，但%s\ncunwu-status: unlogged\n' "$why" >&2
+    printf '已经发布，但%s\n' "$why" >&2
+    status unlogged >&2
 else
-    printf '没有发布，网站保持原样：%s\ncunwu-status: not-published\n' "$why" >&2
+    printf '没有发布，网站保持原样：%s\n' "$why" >&2
+    status not-published >&2
 fi
 exit $code

@@ -1,0 +1,104 @@
+"""Quotes the line of a record that a finding is about, and marks its cell."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.formats.cells.header_names import Vocabulary
+from generator._internal.formats.cells.quoting import is_long_number
+from generator._internal.formats.csv_text import rows_as_written, split_table
+from generator._internal.formats.decode_text import decode_or_none
+from generator._internal.model.finding import Finding, Place
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, SETTINGS, PublicFolders
+from generator._internal.records.record_path import parse_record_path
+from generator._internal.records.stored_files import format_of
+
+# Each quoted file is scanned once more, and nobody reads on beyond so many.
+_MOST_FILES = 20
+# Letters shown of the cell, and of each side of it.
+_REACH = 32
+
+
+class SourceLines:
+    """Quotes only public records that the privacy guard would let into the history."""
+
+    def __init__(self, config: CountyConfig, read: Callable[[Path], bytes] = Path.read_bytes) -> None:
+        self._config, self._read, self._count = config, read, 0
+        setup = (config.root / SETTINGS, *sorted(config.root.glob(f"{SCHEMAS}*.yaml")))
+        self._folders = PublicFolders((config.display_path(path), path.read_bytes()) for path in setup)
+
+    def of(self, file: str, findings: Sequence[Finding]) -> dict[Place, list[str]]:
+        """Return the lines to print below the findings of one file."""
+        # Beside an error, a reminder may be about the version that stays published.
+        places = [one.place for one in [f for f in findings if f.is_error] or findings if one.place.line]
+        subject = parse_record_path(file, self._config)
+        if not places or subject.item is None or subject.item.is_private or self._count >= _MOST_FILES:
+            return {}
+        text = self._public_text(file)
+        if format_of(file) == "csv":
+            return _table_lines(text, places, Vocabulary(subject.schema))
+        lines = dict(enumerate(text.split("\n"), 1))
+        return {one: _document_line(lines.get(one.line or 0, ""), one) for one in places}
+
+    def _public_text(self, file: str) -> str:
+        path = (self._config.root / file).resolve()
+        if not path.is_relative_to(self._config.settings.content) or not path.is_file():
+            return ""
+        content = self._read(path)
+        self._count += 1
+        leaks = LeakScanner().scan(file, read_file(file, content), is_content=True)
+        if any(leaks) or self._folders.leak_in(file, lambda: content):
+            return ""
+        return decode_or_none(content) or ""
+
+
+def _table_lines(text: str, places: Sequence[Place], vocabulary: Vocabulary) -> dict[Place, list[str]]:
+    separator, rows, heading = split_table(text) or (",", [], -1)
+    fields = list(map(vocabulary.field_called, rows[heading])) if heading >= 0 else []
+    if not any(fields):  # it may be anything, also a list of persons
+        return {}
+    names = [field.name if field else label for field, label in zip(fields, rows[heading], strict=True)]
+    cell = re.compile(rf'( *"(?:[^"]|"")*"|[^{separator}]*)[{separator}]')
+    written, quoted = dict(enumerate(rows_as_written(text, separator), 1)), {}
+    for place in places:
+        cells, line = written.get(place.line or 0, ([], ""))
+        if cells and not any(map(is_long_number, cells)):
+            line = line.rstrip("\r\n")
+            spans = dict(zip(names, (one.span(1) for one in cell.finditer(line + separator)), strict=False))
+            column = place.column or ""
+            quoted[place] = _marked(line, place, spans.get(column) if names.count(column) == 1 else None)
+    return quoted
+
+
+def _document_line(line: str, place: Place) -> list[str]:
+    if not line.strip() or any(map(is_long_number, line.split(","))):
+        return []
+    line = line.rstrip()
+    value = re.search(rf"\b{re.escape(place.column)}: *([^,}}]*)", line) if place.column else None
+    return _marked(line, place, value.span(1) if value else None)
+
+
+def _marked(line: str, place: Place, span: tuple[int, int] | None) -> list[str]:
+    """Return the line beside its number, and carets below ``span``."""
+    line = "".join(char if char.isprintable() else " " if char.isspace() else "?" for char in line)
+    if span is None:
+        return [f"{place.line:>6} | {_cut(line, 3 * _REACH)}"]
+    start, end = span
+    before, cell = _cut(line[:start][::-1])[::-1], _cut(line[start:end])
+    marks = " " * _width(before) + "^" * max(_width(cell), 1)
+    return [f"{place.line:>6} | {before}{cell}{_cut(line[end:])}", f"{'':>6} | {marks}"]
+
+
+def _cut(text: str, most: int = _REACH) -> str:
+    return text if len(text) <= most else text[:most] + "..."
+
+
+def _width(text: str) -> int:
+    letters = (char for char in text if unicodedata.category(char) != "Mn")
+    return sum(2 if unicodedata.east_asian_width(char) in "WF" else 1 for char in letters)
