@@ -39,6 +39,8 @@ class FlaggedRow(NamedTuple):
     unsealed: str = ""
     beside: str = ""
     lead_column: str = ""
+    # It stands in its record's main table: no deleted row, line of the bank, or part of a document.
+    is_in_table: bool = False
 
     @property
     def lead(self) -> str:

@@ -354,7 +354,7 @@ def settled(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize("is_raced", [True, False])
-def test_the_original_is_kept_until_the_server_has_the_approval(county: Publishing, is_raced: bool):
+def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing, is_raced: bool):
     desk = Desk(county.desk.root, county.desk.home)
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
@@ -367,7 +367,7 @@ def test_the_original_is_kept_until_the_server_has_the_approval(county: Publishi
     settled(desk)
     desk.context.clean_up()
 
-    assert len(list(desk.context.originals.listed())) == is_raced
+    assert len(list(desk.context.home.glob("originals/*/draft"))) == is_raced
     if is_raced:
         page = supervisor.follow(supervisor.get(onward)).text
         assert "上次的「通过」没有生效" in page and "才算办完" not in page

@@ -65,7 +65,27 @@ def test_the_supervisor_sees_the_sheet_with_the_clerks_edit_until_she_approves(d
     assert TITLE in page.text
     assert "摘要 修水渠 → 修三组水渠" in page.text
     assert file.content == ledger()
-    assert (stored(desk), supervisor.get(f"{address}/original/0").status) == ([0, 0], 404)
+    assert supervisor.get(f"{address}/original/0").status == 404
+
+
+def test_an_approved_original_loses_its_raw_copy_at_once_and_goes_after_thirty_days(desk):
+    desk.person("supervisor").post(submitted(desk.person("clerk")), APPROVE)
+    assert list(desk.context.home.glob("originals/*/draft")) == []
+
+    for days, expected in ((30, [0, 1]), (1, [0, 0])):
+        desk.wait(days=days)
+        desk.context.clean_up()
+        assert stored(desk) == expected
+
+
+def test_the_original_of_a_list_goes_with_its_approval(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    hand_in(clerk, clerk.put_in("青石村2026年第四季度高龄津贴.csv", LIST))
+    assert stored(desk) == [0, 1]
+
+    supervisor.post(waiting(supervisor), APPROVE)
+
+    assert stored(desk) == [0, 0]
 
 
 def test_a_sheet_that_names_its_own_county_is_shown_whole(tmp_path):

@@ -33,7 +33,7 @@ EXPECTED = (
     (r"\w+ /account$|POST /sign-out|GET /$|GET /forms|GET /preview/guide/", ROLES),
     (r"GET /flags/assets/", ROLES),
     (r"POST /flags/.*/close", ("auditor",)),
-    (r"\w+ /flags", ("township", "auditor")),
+    (r"\w+ /(flags|records)", ("township", "auditor")),
     (r"\w+ /questions/", PREPARERS),
     (r"\w+ /(works|documents|nil|rows|contacts|links|submissions|preview/work)|\w+ /receipts$", PREPARERS),
     (r"POST /done/.*/(undo|ask-posting|dismiss)", PREPARERS),

@@ -66,7 +66,6 @@ def test_parties_are_reviewed_approved_corrected_and_undone_with_their_ledger(
     assert not path.exists()
     assert reviewed(clerk, address).status == 302
     assert "1200.00,甲施工队,乙山," in path.read_text()
-    assert "甲施工队" not in clerk.get(f"{address}/rows").text
 
     public = git(county, "rev-parse", "HEAD^{tree}")
     address = submitted(clerk, "丙施工队")

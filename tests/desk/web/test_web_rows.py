@@ -38,6 +38,13 @@ def previewed(clerk: Clerk, page: Page, address: str) -> Page:
     return clerk.get(f"/preview/work/{work_of(page).rpartition('/')[2]}/qingshi/{address}")
 
 
+def test_a_pasted_sentence_ties_the_question_to_its_row(clerk, county):
+    hand_in(clerk, ask(clerk, "我想问青石村的「2026年9月 财务收支」，编号 qingshi-finance-2026-09-6。"))
+    approve(clerk)
+
+    assert rows_of(county, "petitions")[-1]["所问"] == "qingshi-finance-2026-09-006"
+
+
 def test_a_question_is_linked_to_a_payment_by_two_choices_and_answered_on_its_page(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     before = rows_of(county, "petitions")

@@ -18,6 +18,7 @@ from generator._internal.audit.flags.items_read import items_read
 from generator._internal.audit.flags.joined_flags import joined_flags
 from generator._internal.audit.flags.missing_inputs import missing_inputs
 from generator._internal.audit.flags.ordered_notes import said_of_lacking
+from generator._internal.audit.flags.picked_rows import PickedRow
 from generator._internal.audit.flags.private_facts import with_private_facts
 from generator._internal.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator._internal.audit.flags.registry import RED_FLAGS
@@ -83,7 +84,7 @@ class VillageFlags:
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
     """Return every red flag by name, with the county's thresholds."""
-    return {kind.name: kind.of(config) for kind in RED_FLAGS}
+    return {kind.name: kind.of(config) for kind in (*RED_FLAGS, PickedRow)}
 
 
 def by_money(flag: Flag) -> tuple[Decimal, str, int, str]:
@@ -134,9 +135,9 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
     if not only_facts:
         found += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
     raised = joined_flags([one for one in found if isinstance(one, Flag)])
-    flags = [_completed(one, red_flags[one.name], books) for one in raised]
+    flags = [completed(one, red_flags[one.name], books) for one in raised]
     notes = [
-        one._replace(gap=_completed(one.gap, red_flags[one.name], books)) if one.gap else one
+        one._replace(gap=completed(one.gap, red_flags[one.name], books)) if one.gap else one
         for one in found
         if isinstance(one, NotCompared)
     ]
@@ -210,7 +211,8 @@ def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
     return unseen.said_on(flag, flag.day) if unseen else flag
 
 
-def _completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+def completed(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
+    """Return ``flag`` with its caveat and its whole digest, and without officers' names."""
     return without_officers(with_private_facts(with_unseen(flag, red_flag, books), red_flag, books), books)
 
 

@@ -68,7 +68,8 @@ def _keys_of(table: Table) -> _TableKeys:
     return found
 
 
-def _is_figure(field: Field) -> bool:
+def is_figure(field: Field) -> bool:
+    """Return whether a list's column tells nothing of who is meant."""
     return not field.privacy and (field.type != "string" or field.role == "measure")
 
 
@@ -80,7 +81,7 @@ def _shown(row: Row) -> list[tuple[Field, str]]:
     """Return the filled cells of a public table as its page shows them, and of a list its figures."""
     cells = _filled(row)
     if row.resource.item.is_private:
-        return [(field, text) for field, text in cells if _is_figure(field)]
+        return [(field, text) for field, text in cells if is_figure(field)]
     texts = masked_cells([(field.name, text) for field, text in cells])
     return [(field, text) for (field, _true), text in zip(cells, texts, strict=True)]
 
@@ -135,11 +136,12 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
             (field.name, redact_text(text, field.name) if field.type == "string" else text)
             for field, text in filled
             if not field.privacy and field.role not in ("person", ROLE)
-            if not hides_words or _is_figure(field)
+            if not hides_words or is_figure(field)
         ),
         tuple(receipt.sha256 for receipt in row.receipts),
         short_digest("", *entered) if resource.salt else "",
         lead_column=row.table.schema.name_of("lead") or "",
+        is_in_table=row.table is resource.table,
     )
 
 

@@ -58,7 +58,8 @@ def corrected_books(
 ) -> CorrectedBooks:
     """Return the books of a village that is read already; ``of_files`` are the corrections of its files."""
     found = with_shown(of_files, timeline.logged, checked, config)
-    return CorrectedBooks(checked, config, with_register(found, corrected_lines(checked.package, config)))
+    found = with_register(found, corrected_lines(checked.package, config))
+    return CorrectedBooks(checked, config, found, timeline)
 
 
 @dataclass(slots=True)

@@ -14,7 +14,7 @@ from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.messages import _
-from generator._internal.model.flag import Flag
+from generator._internal.model.flag import Flag, FlaggedRow
 
 _MOST_NAMED = 20
 _PAY = ("干部报酬", "误工补贴")
@@ -23,10 +23,11 @@ _ON_CHANGES = {kind.name for kind in CORRECTION_FLAGS}
 
 
 class SpotCheck(NamedTuple):
-    """The sentence that counts such payments, and the ``largest`` of them; empty if there is none."""
+    """The sentence that counts such payments, and the ``largest`` of them with their ``rows``, if any."""
 
     sentence: str = ""
     largest: tuple[str, ...] = ()
+    rows: tuple[FlaggedRow, ...] = ()
 
 
 def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
@@ -49,13 +50,13 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     sentence = _("另有 {count} 笔支出（共 {amount} 元）没有别的表可核对，可以抽查票据。金额最大的：").format(
         count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0)))
     )
-    return SpotCheck(sentence, tuple(_described(own, books) for own in largest))
+    rows = [row_without_officers(flagged_row(own[0].row), books) for own in largest]
+    places = tuple(row._replace(cells=()) for row in rows)  # the whole county's are kept
+    return SpotCheck(sentence, tuple(map(_described, largest, rows)), places)
 
 
-def _described(alike: list[LedgerEntry], books: Books) -> str:
+def _described(alike: list[LedgerEntry], row: FlaggedRow) -> str:
     """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
     entry = alike[0]
     more = _("（金额相同、摘要相近的共 {count} 笔）").format(count=len(alike)) if alike[1:] else ""
-    cells = dict(row_without_officers(flagged_row(entry.row), books).cells)
-    summary = cells.get(entry.row.table.schema.name_of("lead") or "", "")
-    return " ".join((title_with_amount(entry.row, entry.amount), *summary.split())) + more
+    return " ".join((title_with_amount(entry.row, entry.amount), *row.lead.split())) + more

@@ -151,6 +151,7 @@ class QuestionViews:
                     [(translate_term(column), text) for column, text in row.cells],
                     "" if is_for_village else row.file,
                     [self._receipt(question, sha256) for sha256 in row.receipts],
+                    self._to.row(row) if row.is_in_table and not is_for_village else "",
                 )
                 for number, row in _numbered(rows)
             ],

@@ -6,6 +6,7 @@ from generator._internal.audit.flags.flag_log import GoneFlag
 from generator._internal.audit.site.audit_site import RULES
 from generator._internal.audit.site.worklist import Question
 from generator._internal.audit.site.worklist_views import Link
+from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Stored
 
@@ -57,6 +58,10 @@ class Addresses:
     def gone_button(self, slug: str, gone: GoneFlag) -> Link | None:
         """Return what can be done about a flag that is gone; on the audit site nothing can."""
         return None
+
+    def row(self, row: FlaggedRow) -> str:
+        """Return the address at which a row is opened; the audit site has none."""
+        return ""
 
     def rule(self, name: str = "") -> str:
         """Return the address of a red flag's page, or of the list of all."""

@@ -258,7 +258,8 @@ class WorklistPages:
             ],
             gaps=self._views.gaps(village.slug) if village.slug in worklist.gaps else None,
         )
-        return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
+        url = self._to.village(village.slug)
+        return self._page("worklist_village.html.j2", url, view.heading, view=view, row_url=self._to.row)
 
     def question(self, question: Question, *, is_for_village: bool = False) -> Page:
         """Return one flag in full; the village is shown no more than it needs to answer."""

@@ -132,6 +132,7 @@ class RowView(NamedTuple):
     cells: Sequence[tuple[str, str]]
     place: str
     receipts: Sequence[ReceiptView]
+    url: str = ""
 
 
 class DetailView(NamedTuple):

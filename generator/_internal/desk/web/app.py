@@ -26,6 +26,7 @@ from generator._internal.desk.web.county.signing_in import add_sessions
 from generator._internal.desk.web.flags.flag_routes import flags
 from generator._internal.desk.web.form_input import SIZE_LIMIT, BadFormError
 from generator._internal.desk.web.problem_page import problem_page
+from generator._internal.desk.web.records.record_routes import records
 from generator._internal.desk.web.retention.removal_notices import removals
 from generator._internal.desk.web.review.evidence_routes import evidence
 from generator._internal.desk.web.review.stored_requests import convert_stored_requests
@@ -113,6 +114,7 @@ def create_app(context: AppContext) -> Flask:
         removals,
         done,
         flags,
+        records,
     ):
         app.register_blueprint(blueprint)
     _register_error_handlers(app)

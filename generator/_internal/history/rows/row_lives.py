@@ -12,6 +12,7 @@ from generator._internal.diff.text_table import Row, TextTable, normalise_number
 from generator._internal.history.corrections.correction_kinds import Correction, row_place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
+from generator._internal.model.table import Table
 
 
 @frozen
@@ -63,6 +64,27 @@ def follow_rows(corrections: Iterable[Correction]) -> list[RowLife]:
         for table in correction.changes.tables:
             follower.apply(table, correction)
     return [life for life in follower.lives if life.versions]
+
+
+def lives_by_row(corrections: Iterable[Correction], table: Table, part: str = "") -> dict[int, RowLife]:
+    """Return, by index, the rows of ``table`` that its ``corrections`` touched; those come oldest first."""
+    standing = (life for life in follow_rows(corrections) if not life.is_deleted)
+    lives = {row_identity(life.part, life.schema, life.last): life for life in standing}
+    if not lives:
+        return {}
+    rows = (dict(zip(table.texts, texts, strict=True)) for texts in zip(*table.texts.values(), strict=True))
+    found = ((lives.get(row_identity(part, table.schema, cells)), cells) for cells in rows)
+    return {index: life for index, (life, cells) in enumerate(found) if life and _is_current(life, cells)}
+
+
+def _is_current(life: RowLife, cells: Mapping[str, str]) -> bool:
+    """Return whether the table has what the last version says; it may be masked, or not committed."""
+    told = {cell.column for version in life.versions if version.kind == "changed" for cell in version.cells}
+    told.add(life.schema.name_of("lead") or "")
+    return all(
+        normalise_number(life.last[name]) == normalise_number(cells.get(name, ""))
+        for name in told & {*life.last}
+    )
 
 
 class _Follower:

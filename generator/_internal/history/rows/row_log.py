@@ -112,7 +112,7 @@ def asked_row_log(
     # Where a clone is cut off, its first commit seems to have added everything.
     first = (versions[0].commit for versions in timeline.by_path.values() if timeline.is_shallow)
     cut = {commit.id for commit in first if not commit.parents}
-    log = RowLog(_row_dict(life, village, offices, cut) for life in lives)
+    log = RowLog(row_dict(life, village, offices, cut) for life in lives)
     log.notes = tuple(notes)
     return log
 
@@ -191,11 +191,13 @@ def _positions(lives: Iterable[RowLife], package: Package) -> dict[RowLife, str]
     return positions
 
 
-def _row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[str]) -> RowDict:
+def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[str]) -> RowDict:
+    """Return a row's versions without personal data; ``cut`` are the commits at which a clone begins."""
     subject, shown = life.versions[0].made.subject, _redactor(life, offices)
     versions: list[VersionDict] = []
     for version, following in zip(life.versions, (*life.versions[1:], None), strict=True):
-        made, is_cut = version.made, version.made.commits[0] in cut
+        made, commit = version.made, next(iter(version.made.commits), "")
+        is_cut = commit in cut
         is_public = made.after is not None and (following is None or following.made.after != made.after)
         reason = without_any_name(made.reason) if subject.item and subject.item.is_private else made.reason
         versions.append(
@@ -211,7 +213,7 @@ def _row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set
                 "reviewed": "" if is_cut else shown(made.reviewed, ""),
                 "author": author_text(made) if is_public and not is_cut else "",
                 "reason": "" if is_cut else shown(reason, ""),
-                "commit": made.commits[0],
+                "commit": commit,
             }
         )
     lead = life.schema.name_of("lead") or ""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from generator._internal.audit.flags.corrections.correction_cases import correction_cases
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.calendar.obligations import obligations_of
@@ -11,19 +13,37 @@ from generator._internal.diff.file_diff import FileChanges
 from generator._internal.diff.redaction import without_names
 from generator._internal.history.corrections.correction_kinds import Correction, CorrectionHistory
 from generator._internal.history.corrections.masked_corrections import without_named_facts
+from generator._internal.history.rows.committed_changes import committed_changes
+from generator._internal.history.timeline import NO_TIMELINE, Timeline
+from generator._internal.model.resource import Resource
+from generator._internal.records.record_path import parse_record_path
 
 
 class CorrectedBooks(Books):
     """Books that know their ``corrections``, those of the register among them."""
 
     def __init__(
-        self, checked_village: CheckedVillage, config: CountyConfig, corrections: CorrectionHistory
+        self,
+        checked_village: CheckedVillage,
+        config: CountyConfig,
+        corrections: CorrectionHistory,
+        timeline: Timeline = NO_TIMELINE,
     ) -> None:
         super().__init__(checked_village.package, config, checked_village.as_of)
+        self.checked_village = checked_village
+        self.timeline = timeline
         self.corrections = corrections
         owed = obligations_of(self.package, config, self.as_of) if corrections.entries else ()
         online = {} if config.settings.requires_register else corrections.logged
         self.cases = tuple(correction_cases(corrections.entries, owed, online))
+
+    def commits(self, resources: Iterable[Resource]) -> dict[str, list[Correction]]:
+        """Return what each commit did to ``resources``, by path and oldest first; a list has none."""
+        kept = (one for one in resources if self.timeline.of(one.path) and not one.item.is_private)
+        subjects = [parse_record_path(one.path, self.config).holding(one.committed) for one in kept]
+        return (
+            committed_changes(subjects, self.checked_village, self.timeline, self.config) if subjects else {}
+        )
 
     def masked(self, correction: Correction) -> FileChanges:
         """Return the changes of ``correction`` as the page of corrections shows them."""

@@ -106,6 +106,10 @@ ROUTE_ACTIONS = {
     "done.sign_undo": Action.APPROVE,
     "done.decline": Action.APPROVE,
     "done.post": Action.APPROVE,
+    # Published tables, with their payees
+    "records.show": Action.INQUIRE,
+    "records.table": Action.INQUIRE,
+    "records.row": Action.INQUIRE,
     # Flags
     "flags.show": Action.INQUIRE,
     "flags.visits": Action.INQUIRE,

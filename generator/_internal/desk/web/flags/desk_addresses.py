@@ -9,6 +9,7 @@ from generator._internal.audit.site.worklist import Question
 from generator._internal.audit.site.worklist_addresses import Addresses, Selection
 from generator._internal.audit.site.worklist_views import Link
 from generator._internal.messages import _
+from generator._internal.model.flag import FlaggedRow
 from generator._internal.model.receipt import Stored
 
 
@@ -62,6 +63,10 @@ class DeskAddresses(Addresses):
     def gone(self, slug: str, gone: GoneFlag) -> str:
         """Return the address of the own page of a flag that is gone."""
         return url_for("flags.one", village=slug, flag=gone.id)
+
+    def row(self, row: FlaggedRow) -> str:
+        """Return the address at which a row of a table is opened."""
+        return url_for("records.row", village=row.village, item=row.item, stem=row.stem, row=row.key)
 
     def rule(self, name: str = "") -> str:
         """Return the address of a red flag's page, or of the list of all."""

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import sys
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import field, replace
 from datetime import date
 
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator._internal.audit.flags.find_flags import VillageFlags, county_flags
 from generator._internal.audit.flags.read_flags import corrected_books
 from generator._internal.audit.site.worklist import ExaminedVillage, Worklist, examine, gather_worklist
@@ -22,6 +23,7 @@ from generator._internal.history.history_cache import PackedHistory
 from generator._internal.history.kept_histories import packed_histories
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
+from generator._internal.records.record_path import RecordPath, parse_record_path
 from generator._internal.system.cache_database import memory_database
 from generator._internal.system.file_stats import StatUnreliableError, digest, tree_stats
 
@@ -37,6 +39,11 @@ class _Standing:
     histories: Mapping[str, PackedHistory]
     examined: dict[str, ExaminedVillage] = field(default_factory=dict)
 
+    def books(self, checked: CheckedVillage) -> CorrectedBooks:
+        timeline = self.histories[checked.package.village.slug].part()[1]
+        of_files = read_corrections(checked, timeline, self.config)
+        return corrected_books(checked, of_files, timeline, self.config)
+
 
 class DeskFlags:
     """The flags of all villages, for every account; ``check`` reads and checks a village."""
@@ -45,6 +52,7 @@ class DeskFlags:
         self._lock, self._git_answers = threading.Lock(), memory_database()
         self._standing: _Standing | None = None
         self._villages: KeyedCache[ExaminedVillage] = KeyedCache(1, lambda _kept: 0)
+        self._records: dict[str, list[tuple[RecordPath, bool]]] = {}
         self._together: tuple[object, VillageFlags] | None = None
 
     def worklist(
@@ -81,6 +89,20 @@ class DeskFlags:
         """Look at a village before anybody asks."""
         self._examined(village, snapshot, day, check, self._now(snapshot, day))
 
+    def books(self, village: Village, snapshot: CountySnapshot, day: date, check: _Check) -> CorrectedBooks:
+        """Return a village's records with their corrections, read anew."""
+        return self._now(snapshot, day).books(check(village, snapshot, day))
+
+    def records(
+        self, villages: Iterable[Village], snapshot: CountySnapshot, day: date, check: _Check
+    ) -> list[tuple[RecordPath, bool]]:
+        """Return the villages' records, each with whether it was corrected."""
+        standing, found = self._now(snapshot, day), []
+        for village in villages:
+            self._examined(village, snapshot, day, check, standing)
+            found += self._records[village.slug]
+        return found
+
     def _now(self, snapshot: CountySnapshot, day: date) -> _Standing:
         config, county = snapshot.config, snapshot.county
         state = read_head_state(config.settings.content)
@@ -107,9 +129,12 @@ class DeskFlags:
         inputs = (config, village, day, replace(history, head=""), _stats(village, config))
 
         def make() -> ExaminedVillage:
-            checked, timeline = check(village, snapshot, day), history.part()[1]
-            of_files = read_corrections(checked, timeline, config)
-            return examine(corrected_books(checked, of_files, timeline, config))
+            books = standing.books(check(village, snapshot, day))
+            changes = (one for one in books.corrections.entries if not (one.is_update or one.adds_receipts))
+            corrected = {one.path for one in changes if not one.follows}
+            paths = (one.path for one in books.package.resources if not one.is_held_back)
+            self._records[village.slug] = [(parse_record_path(p, config), p in corrected) for p in paths]
+            return examine(books)
 
         found = self._villages.get(village.slug, inputs, make)
         standing.examined[village.slug] = found

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 
 from flask import Blueprint, Response, abort, current_app, flash, redirect, render_template, request, url_for
 from markupsafe import Markup
@@ -38,7 +38,7 @@ from generator._internal.desk.web.form_input import BadFormError, text_field
 from generator._internal.desk.web.routes.receipt_routes import stored_response
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
-from generator._internal.model.flag import short_digest
+from generator._internal.model.flag import Flag, short_digest
 from generator._internal.model.receipt import SHA256, stored_name
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
@@ -83,7 +83,7 @@ def _pages(context: AppContext, worklist: Worklist, *, draws_lots: bool = False)
 
 def _shown(page: Page, **form: object) -> str:
     content = Markup(page.content)  # noqa: S704 (rendered by templates that escape)
-    return render_template("flags.html.j2", title=page.title, content=content, longest=_LONGEST, **form)
+    return render_template("flags.html.j2", title=page.title, content=content, **form)
 
 
 def _chosen(name: str, choices: Mapping[str, object]) -> str:
@@ -91,7 +91,8 @@ def _chosen(name: str, choices: Mapping[str, object]) -> str:
     return text if not text or text in choices else abort(404)
 
 
-def _village(context: AppContext, name: str) -> Village:
+def village_named(context: AppContext, name: str) -> Village:
+    """Return the village that an address names."""
     return context.whole_county().county.village_named(name) or abort(404)
 
 
@@ -144,7 +145,7 @@ def asset(file: str) -> Response:
 def of_village(village: str) -> str:
     """Return a village's flags with their rows."""
     context = current_context()
-    chosen = _village(context, village)
+    chosen = village_named(context, village)
     return _shown(_pages(context, _worklist(context, chosen)).village(chosen))
 
 
@@ -165,7 +166,7 @@ def close(village: str, flag: str) -> AnyResponse | tuple[str, int]:
 
 def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple[str, int]:
     context = current_context()
-    village = _village(context, name)
+    village = village_named(context, name)
     worklist = _worklist(context, village)
     pages, to = _pages(context, worklist), DeskAddresses()
     listed = (*pages.by_village.get(village.slug, ()), *worklist.gaps.get(village.slug, ()))
@@ -173,10 +174,10 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
     kinds: Sequence[StepKind]
     if question is not None:
-        page, kinds, version = pages.question(question), _NEXT_STEPS[question.state], _version(question)
+        page, kinds, version = pages.question(question), _NEXT_STEPS[question.state], version_of(question)
         is_hidden = question.names_others
     elif gone is not None:
-        page, kinds, version = pages.gone(village, gone), _NEXT_STEPS[gone.state], _version(gone)
+        page, kinds, version = pages.gone(village, gone), _NEXT_STEPS[gone.state], version_of(gone)
         is_hidden = may_name_others(gone, worklist.rules)
     else:
         return _no_longer_asked()
@@ -191,12 +192,12 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     }
 
     def note(chosen: StepKind) -> AnyResponse:
-        _note(context, village, flag, question, chosen)
+        note_step(context, village, question.flag if question else flag, chosen)
         flash(done[chosen])
         return redirect(to.listing(Selection()))
 
-    return _form(
-        page,
+    return step_form(
+        partial(_shown, page),
         version,
         kinds,
         kind,
@@ -212,7 +213,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
 def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     """Return a question that was put to a village, or note its answer."""
     context, to = current_context(), VillageAddresses()
-    chosen = _village(context, village)
+    chosen = village_named(context, village)
     worklist = asked_worklist(context, [chosen])
     if worklist is None:
         return _no_longer_asked()
@@ -220,26 +221,28 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     if asked := next(
         (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
     ):
-        page, version = pages.question(asked, is_for_village=True), _version(asked)
+        page, version = pages.question(asked, is_for_village=True), version_of(asked)
     elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
-        page, version = pages.gone(chosen, gone, is_for_village=True), _version(gone)
+        page, version = pages.gone(chosen, gone, is_for_village=True), version_of(gone)
     else:
         return _no_longer_asked()
 
     def note(kind: StepKind) -> AnyResponse:
-        _note(context, chosen, flag, asked, kind)
+        note_step(context, chosen, asked.flag if asked else flag, kind)
         flash(_("答复交上去了，不会公开。审计人员看过以后办结，或者再问。"))
         return redirect("/")
 
     kinds, action = (StepKind.ANSWER,), url_for("flags.question", village=chosen.slug, flag=flag)
-    return _form(page, version, kinds, kinds[0], note, action=action, is_village=True)
+    return step_form(partial(_shown, page), version, kinds, kinds[0], note, action=action, is_village=True)
 
 
 @flags.get("/flags/files/<village>/<sha256>")
 def file(village: str, sha256: str) -> Response:
     """Return a file that came with an answer."""
     context = current_context()
-    store = file_store(_village(context, village), context.whole_county().config.settings.private_content)
+    store = file_store(
+        village_named(context, village), context.whole_county().config.settings.private_content
+    )
     return stored_response(store, sha256) if SHA256.fullmatch(sha256) else abort(404)
 
 
@@ -247,14 +250,15 @@ def file(village: str, sha256: str) -> Response:
 def own_file(village: str, sha256: str) -> Response:
     """Return such a file to the village, if it belongs to a question that the village sees."""
     context = current_context()
-    worklist = asked_worklist(context, [_village(context, village)]) or abort(404)
+    worklist = asked_worklist(context, [village_named(context, village)]) or abort(404)
     steps = [step for one in worklist.questions if is_for_village(one) for step in one.status.all_steps]
     steps += (step for _slug, gone in gone_for_village(worklist) for step in gone.steps)
     is_seen = any(sha256 in step.files and step.kind is not StepKind.CLOSE for step in steps)
     return file(village, sha256) if is_seen else abort(404)
 
 
-def _version(question: Question | GoneFlag) -> str:
+def version_of(question: Question | GoneFlag) -> str:
+    """Return what a form carries to show that it was filled in for these rows and steps."""
     if isinstance(question, GoneFlag):
         return f"gone-{len(question.steps)}"
     # The village gets this too, and must not be able to try names against it.
@@ -262,15 +266,15 @@ def _version(question: Question | GoneFlag) -> str:
     return f"{rows}-{len(question.status.all_steps)}"
 
 
-def _form(
-    page: Page,
+def step_form(
+    render: Callable[..., str],
     version: str,
     kinds: Sequence[StepKind],
     kind: StepKind | None,
     note: Callable[[StepKind], AnyResponse],
     **facts: object,
 ) -> AnyResponse | tuple[str, int]:
-    """Return ``page`` with its form; a form that is sent is noted, or comes back with its text."""
+    """Return a page with its form; a form that is sent is noted, or comes back with its text."""
     problem, status = "", 200
     if request.method == "POST":
         sent = request.form.get("version", "")
@@ -286,7 +290,8 @@ def _form(
             except (BadFormError, FlagLogError, GitRefusedError) as refusal:
                 problem, status = _("没有记下：{reason}").format(reason=refusal), 422
     steps = [one.name for one in kinds]
-    return _shown(page, version=version, steps=steps, problem=problem, sent=request.form, **facts), status
+    page = render(version=version, steps=steps, problem=problem, sent=request.form, longest=_LONGEST, **facts)
+    return page, status
 
 
 def _no_longer_asked() -> tuple[str, int]:
@@ -296,10 +301,11 @@ def _no_longer_asked() -> tuple[str, int]:
     return page, 409 if request.form else 404
 
 
-def _note(
-    context: AppContext, village: Village, flag: str, question: Question | None, kind: StepKind
-) -> None:
-    """Write one step; raises BadFormError, FlagLogError and GitRefusedError."""
+def note_step(context: AppContext, village: Village, flag: Flag | str, kind: StepKind) -> None:
+    """Write one step about a flag, or the id of one that is gone.
+
+    Raises BadFormError, FlagLogError and GitRefusedError.
+    """
     snapshot = context.whole_county()
     path = log_path(village, snapshot.config)
     if path is None:
@@ -308,10 +314,8 @@ def _note(
     if len(text) > _LONGEST:
         raise BadFormError(_("写得太长了，不超过 {limit} 个字。").format(limit=_LONGEST))
     by = context.role_in(request.form) or (_("村里") if kind is StepKind.ANSWER else _("审计"))
-    day, text = context.day(snapshot), text_field({"text": text}, "text", _LONGEST)
-    step = (
-        Step.on(question.flag, kind, day, by, text) if question else Step.on_gone(flag, kind, day, by, text)
-    )
+    line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
+    step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
     files = answer_files(context, village)
     named = {stored_name(sha256, suffix): content for sha256, (suffix, content) in files.items()}
     context.office.add_flag_step(path, replace(step, files=tuple(files)), context.clock(), named)

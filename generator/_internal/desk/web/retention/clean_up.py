@@ -10,7 +10,7 @@ from collections.abc import Callable, Container, Iterable, Sequence
 from datetime import date, datetime, timedelta
 from pathlib import Path
 
-from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.submissions.submission_status import SubmissionRecord
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.retention.original_store import Original, OriginalStore
@@ -26,8 +26,10 @@ from generator._internal.system.deletions import Deletions
 _LONGEST_WRITE = timedelta(hours=1)
 
 
-def needs_original(submission: Submission, moment: datetime) -> bool:
-    """Return whether a submission is still to be decided or taken up, and has not lain too long."""
+def needs_original(submission: Submission, original: Original, moment: datetime) -> bool:
+    """Return whether a submission is still to be decided, taken up or audited, and has not lain too long."""
+    if submission.state is SubmissionStatus.LANDED:
+        return original.is_for_audit and moment - original.begun <= timedelta(days=KEPT_DAYS)
     is_open = submission.is_open or submission.is_sent_back
     return is_open and moment - submission.moment <= timedelta(days=KEPT_DAYS)
 
@@ -63,10 +65,15 @@ def delete_decided(
 
     ``unconfirmed`` are the commits of approvals that may yet be taken back.
     """
-    needed = {one.name for one in submissions if needs_original(one, moment) or one.commit in unconfirmed}
+    by_name = {one.name: one for one in submissions}
     for original in kept:
-        if original.submission not in needed:
+        submission = by_name.get(original.submission)
+        if submission is not None and submission.commit in unconfirmed:
+            continue
+        if submission is None or not needs_original(submission, original, moment):
             originals.drop(original.submission)
+        elif submission.state is SubmissionStatus.LANDED:
+            originals.drop_draft(original.submission)
 
 
 def delete_expired_lists(

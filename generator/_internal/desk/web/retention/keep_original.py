@@ -70,6 +70,7 @@ def keep_original(
         tuple(table.target.display_path for table in own),
         max(register_of(table, upload.form).get("张贴止", "") for table in tables),
         tuple(name for name, _content in files),
+        is_for_audit=not any(table.draft.item.is_private for table in own),
     )
     store = context.originals
     try:

@@ -53,7 +53,7 @@ class Original:
 
     ``paths`` are the upload's tables, and ``posted_to`` the last day of display that it gave them, or "".
     ``files`` name the uploaded files that may be handed out whole. ``draft`` is the key of the upload's copy,
-    "" where the upload held more than this submission.
+    "" where the upload held more than this submission. One that holds no list of persons ``is_for_audit``.
     """
 
     submission: str
@@ -62,6 +62,7 @@ class Original:
     posted_to: str = ""
     files: tuple[str, ...] = ()
     draft: str = ""
+    is_for_audit: bool = False
 
 
 class OriginalStore:
@@ -140,6 +141,10 @@ class OriginalStore:
     def drop(self, submission: str) -> None:
         """Delete the original of a submission, if it has one."""
         self._deletions.delete(self._folder_of(submission))
+
+    def drop_draft(self, submission: str) -> None:
+        """Delete the copy of a submission's upload, from which nothing personal was taken out."""
+        self._deletions.delete(self._folder_of(submission) / _DRAFT)
 
     def listed(self) -> Iterator[Original]:
         """Yield the complete originals."""

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from flask import Blueprint, Response, render_template
 
-from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.accounts.rights import Action
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.records.opened_record import open_record
 from generator._internal.desk.web.retention.clean_up import needs_original
 from generator._internal.desk.web.retention.original_store import Original
 from generator._internal.desk.web.review.table_review import table_reviews
@@ -21,7 +23,10 @@ _PICTURE_TYPES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PN": "image/png"}
 
 def original_of(context: AppContext, submission: Submission) -> Original | None:
     """Return a submission's original; None as soon as it is not needed, even before it is deleted."""
-    return context.originals.find(submission.name) if needs_original(submission, context.clock()) else None
+    if submission.state is SubmissionStatus.LANDED and not context.may(Action.INQUIRE):
+        return None
+    found = context.originals.find(submission.name)
+    return found if found and needs_original(submission, found, context.clock()) else None
 
 
 @evidence.get("/review/<name>/rows")
@@ -29,7 +34,12 @@ def rows(name: str) -> str:
     """Return every row and every change of a submission."""
     context = current_context()
     submission = submission_named(context, name)
-    return render_template("review_rows.html.j2", name=name, tables=table_reviews(context, submission))
+    tables, published = table_reviews(context, submission), {}
+    if submission.state is SubmissionStatus.LANDED and context.may(Action.INQUIRE):
+        for place, (path, _now, _ours) in enumerate(context.office.tables_of(submission.name)):
+            if location := parse_table_path(path, context.snapshot()):
+                published[place] = open_record(context, location.village, location.item.name, location.stem)
+    return render_template("review_rows.html.j2", name=name, tables=tables, published=published)
 
 
 @evidence.get("/review/<name>/original")

@@ -12,7 +12,7 @@ from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.table import Table
-from generator._internal.records.party_file import Parties, entry_keys, fit_lines, read_party_lines
+from generator._internal.records.party_file import NOBODY, Parties, entry_keys, fit_lines, read_party_lines
 from generator._internal.site.parts.html_tables import TableLayout, format_cell, heading
 
 
@@ -69,18 +69,27 @@ def rows_with_parties(
     named = fit_lines(read_party_lines(parties.ours, year) or (), keys)[0]
     stored = {line.key.number: line.parties for line in read_party_lines(parties.before or b"", year) or ()}
     before: Mapping[int, Parties] = {at: stored.get(key.number, Parties()) for at, key in enumerate(keys)}
-
-    def cells(index: int) -> Iterator[tuple[str, str]]:
-        headings = (_("对方（不公开）"), _("经办人（不公开）"), _("审批人（不公开）"))
-        for title, old, new in zip(headings, before[index], named.get(index, Parties()), strict=True):
-            if old and old != new:
-                yield title, _("{new}（原来是{old}）").format(new=new or _("（空）"), old=old)
-            elif new:
-                yield title, new
-
     text = _("有 {count} 行写了对方、经办人或审批人，在明细里，请一起核对；这些不公开。").format(
         count=len(named)
     )
     if count := sum(any(old) and old != named.get(index) for index, old in before.items()):
         text += _("有 {count} 行和已经记下的不同。").format(count=count)
-    return tuple(replace(row, cells=(*row.cells, *cells(row.number - 1))) for row in rows), text
+    return with_parties(rows, named, before), text
+
+
+def with_parties(
+    rows: Sequence[RowCard], named: Mapping[int, Parties], before: Mapping[int, Parties]
+) -> tuple[RowCard, ...]:
+    """Return ``rows`` with who is ``named`` beside each, by index, and who was ``before``."""
+
+    def cells(index: int) -> Iterator[tuple[str, str]]:
+        headings = (_("对方（不公开）"), _("经办人（不公开）"), _("审批人（不公开）"))
+        for title, old, new in zip(
+            headings, before.get(index, NOBODY), named.get(index, NOBODY), strict=True
+        ):
+            if old and old != new:
+                yield title, _("{new}（原来是{old}）").format(new=new or _("（空）"), old=old)
+            elif new:
+                yield title, new
+
+    return tuple(replace(row, cells=(*row.cells, *cells(row.number - 1))) for row in rows)

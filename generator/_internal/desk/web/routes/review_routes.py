@@ -14,6 +14,7 @@ from generator._internal.desk.submissions.submission_service import (
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.county.submission_accounts import accounts_line, note_approved
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.retention.clean_up import delete_decided
 from generator._internal.desk.web.review.evidence_routes import original_of
 from generator._internal.desk.web.review.request_page import request_page
 from generator._internal.desk.web.review.return_reasons import reason_in, return_reasons
@@ -149,9 +150,9 @@ def _approve_or_reject(name: str) -> AnyResponse:
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):
         note_approved(context, submission.name, sources)
-        # Until the server has the approval it may be taken back; the clean-up deletes the original then.
-        if outcome.commit not in context.office.unconfirmed():
-            context.originals.drop(submission.name)
+        if original := context.originals.find(submission.name):
+            unconfirmed = context.office.unconfirmed()
+            delete_decided(context.originals, [original], [outcome], unconfirmed, context.clock())
         return _show_approved(outcome)
     conflicts = [clash_view(context, conflict) for conflict in outcome]
     page = render_template("review_clash.html.j2", name=name, submission=submission, clashes=conflicts)

@@ -1,19 +1,22 @@
-"""Lets the clerk choose the page and the row that a villager asked about, in place of typing a reference."""
+"""Finds the page and the row that a villager asked about: chosen from lists, or pasted with her words."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.web.form_input import text_field
 from generator._internal.desk.web.views.choices import Choice, ChoiceGroup
+from generator._internal.history.rows.asked_rows import longest_named, words_of
 from generator._internal.importer.receipts.receipt_changes import IDENTIFYING_ROLES
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
-from generator._internal.model.resource import Resource
+from generator._internal.model.resource import Package, Resource
 from generator._internal.model.spoken_references import reference_of, row_keys, spoken_row
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
+from generator._internal.site.village.period.question_replies import row_anchor
 
 
 @frozen
@@ -66,6 +69,25 @@ def asked_in(form: Mapping[str, str]) -> str:
     """Return the reference that a form chooses; a row of the page that was chosen before does not count."""
     page, row = text_field(form, "asked_page"), text_field(form, "asked_row")
     return row if page and row.startswith(f"{page}-") else page
+
+
+def referred_row(
+    text: str, villages: Sequence[Village], read: Callable[[Village], Package]
+) -> tuple[Resource, str] | None:
+    """Return the record that a reference or a link somewhere in ``text`` names, and its row's key or ""."""
+    slugs = [(village.slug, village) for village in villages]
+    for name in re.findall(r"[\w./#?=&%-]+", text, re.ASCII):
+        # The site may lie in a folder of its host.
+        folders = name.split("/")
+        for start in range(len(folders)):
+            named, words = longest_named(words_of("/".join(folders[start:])), slugs)
+            pages = (one for village in named for one in read(village).resources)
+            found, rest = longest_named(words, ((f"{one.item.name} {one.stem}", one) for one in pages))
+            if found:
+                row = words_of(name.partition(f"#{row_anchor('')}")[2]) if "/" in name else rest
+                keys = row_keys(found[0].table, found[0].item.schema)
+                return found[0], next((key for key in keys if words_of(key) == row), "")
+    return None
 
 
 def _title(resource: Resource) -> str:

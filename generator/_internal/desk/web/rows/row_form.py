@@ -15,7 +15,7 @@ from generator._internal.checks.calendar.dates import InPeriod
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.form_input import CELL_LIMIT, text_field
 from generator._internal.desk.web.import_cache import ImportedUpload
-from generator._internal.desk.web.rows.asked_rows import asked_in, asked_view
+from generator._internal.desk.web.rows.asked_rows import asked_in, asked_view, referred_row
 from generator._internal.desk.web.rows.row_drafts import TablesSoFar
 from generator._internal.desk.web.rows.thing_choice import thing_choice, with_link
 from generator._internal.desk.web.views.document_view import FieldView, field_view, finding_text
@@ -29,6 +29,7 @@ from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _, translate_term
 from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.model.period import Period
+from generator._internal.model.spoken_references import reference_of
 from generator._internal.tables.cell_findings import CellFinding
 
 # A text that may be this long gets a box of several lines.
@@ -162,7 +163,13 @@ def typed_row(context: AppContext, draft: RowDraft, form: Mapping[str, str]) -> 
         if f"field.{column.name}" in form and not (draft.key and column.name in item.schema.primary_key)
     }
     if (asked := item.schema.name_of("asked")) and "asked_page" in form:
+        # Only what was just written counts, so that the clerk can undo the tie.
+        pasted = " ".join(text for name, text in typed.items() if text != draft.cells.get(name, shown[name]))
         typed[asked] = asked_in(form)
+        if found := referred_row(pasted, [draft.village], context.package_of):
+            page, key = reference_of(found[0]), "" if found[0].item.is_private else found[1]
+            if typed[asked] in ("", page):
+                typed[asked] = f"{page}-{key}" if key else page
     typed = with_link(item, typed, form)
     cells = {name: text for name, text in draft.cells.items() if name not in typed}
     for name, text in typed.items():

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from markupsafe import Markup
 
@@ -10,10 +10,9 @@ from generator._internal.diff.manual_changes import MONEY_ROLES
 from generator._internal.diff.redaction import redact_text
 from generator._internal.diff.row_updates import are_updates, is_kept_by_row
 from generator._internal.diff.table_diff import CellChange
-from generator._internal.diff.text_table import normalise_number
 from generator._internal.history.corrections.correction_phrases import reason_text
 from generator._internal.history.corrections.row_sentences import value_text
-from generator._internal.history.rows.row_lives import RowLife, RowVersion, follow_rows, row_identity
+from generator._internal.history.rows.row_lives import RowLife, RowVersion, lives_by_row
 from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.model.resource import UNREGISTERED, UNSTATED, Resource
 from generator._internal.model.table import Table
@@ -37,28 +36,11 @@ def row_folds(
     # Across a version that cannot be compared, nobody knows which row was which.
     if not corrections or resource.item.is_private or any(one.changes.refusal for one in corrections):
         return {}
-    lives = {
-        row_identity(part, life.schema, life.last): life
-        for life in follow_rows(reversed(corrections))
-        if life.part == part and not life.is_deleted and any(one.kind == "changed" for one in life.versions)
+    return {
+        index: _Fold(village_data, resource, life).html()
+        for index, life in lives_by_row(reversed(corrections), table, part).items()
+        if any(version.kind == "changed" for version in life.versions)
     }
-    folds = {}
-    for index, texts in enumerate(zip(*table.texts.values(), strict=True)) if lives else ():
-        cells = dict(zip(table.texts, texts, strict=True))
-        life = lives.get(row_identity(part, table.schema, cells))
-        if life is not None and _is_current(life, cells):
-            folds[index] = _Fold(village_data, resource, life).html()
-    return folds
-
-
-def _is_current(life: RowLife, cells: Mapping[str, str]) -> bool:
-    """Return whether the page shows what the last version says; it may be masked, or not committed."""
-    told = {cell.column for version in life.versions if version.kind == "changed" for cell in version.cells}
-    told.add(life.schema.name_of("lead") or "")
-    return all(
-        normalise_number(life.last[name]) == normalise_number(cells.get(name, ""))
-        for name in told & {*life.last}
-    )
 
 
 class _Fold:

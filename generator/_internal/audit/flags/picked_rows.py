@@ -1,0 +1,67 @@
+"""Raises a flag on each row that a person picked to ask about, so that the question lives as any other."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.audit.flags.flag_log import read_flag_log
+from generator._internal.audit.flags.red_flag import RedFlag, title_with_amount
+from generator._internal.checks.books.rows import Row
+from generator._internal.checks.books.village_books import Books
+from generator._internal.diff.manual_changes import MONEY_ROLES
+from generator._internal.history.corrections.correction_kinds import Correction
+from generator._internal.history.rows.row_lives import lives_by_row
+from generator._internal.messages import N_, _
+from generator._internal.model.flag import Flag, id_of_subject, short_digest
+from generator._internal.model.resource import Resource
+
+
+class PickedRow(RedFlag):
+    """No rule of the registry: the first step in the village's flags.csv raises it."""
+
+    name = "picked-row"
+    title = N_("抽查")
+    question = N_("这一行是怎么回事？")
+    rule = N_("查账的人自己挑出来问的一行。")
+    why = N_("规则看不出来的事，要靠人来问。")
+    innocent = N_("例行抽查，或者有村民问起。")
+    look_at = N_("这一行的票据和原始凭证。")
+    needs = ()
+
+    def find(self, books: Books) -> Iterator[Flag]:
+        log = read_flag_log(books.village, books.config, books.as_of)
+        rules = {step.rule for steps in log.steps.values() for step in steps}
+        if self.name not in rules or not isinstance(books, CorrectedBooks):
+            return
+        commits = books.commits(one for one in books.package.resources if books.timeline.of(one.path)[1:])
+        for resource in (one for one in books.package.resources if not one.is_held_back):
+            for index, subject in enumerate(row_subjects(resource, commits.get(resource.path, ()))):
+                if id_of_subject(self.name, books.village.slug, subject) in log.steps:
+                    yield self.on(Row(resource, resource.table, index), subject)
+
+    def on(self, row: Row, subject: str) -> Flag:
+        """Return the flag that a question about ``row`` raises."""
+        columns = (one for one in row.table.schema.fields if one.role in MONEY_ROLES and one.unit == "元")
+        amount = next(filter(None, (row.number(column.name) for column in columns)), None)
+        message = _("问的是{row}。").format(row=title_with_amount(row, amount))
+        return replace(self.flag([row], amount, message), subject=subject)
+
+
+def row_subjects(resource: Resource, commits: Sequence[Correction]) -> Iterator[str]:
+    """Yield what each row is known by: its key, day and lead as first committed, which outlast corrections.
+
+    A list keeps no history. Its row is known by the salted name, which cannot be guessed once it is deleted.
+    """
+    table, schema, seen = resource.table, resource.table.schema, Counter[str]()
+    lives = lives_by_row(commits, table) if commits[1:] else {}
+    columns = [*schema.primary_key, schema.name_of("date"), schema.name_of("lead")]
+    if resource.item.is_private or resource.item.is_document:
+        columns = [schema.name_of("group"), schema.name_of("person")] if resource.salt else []
+    for index, texts in enumerate(zip(*table.texts.values(), strict=True)):
+        cells = lives[index].first if index in lives else dict(zip(table.texts, texts, strict=True))
+        name = short_digest(resource.salt, *(cells.get(column, "") for column in columns if column))
+        seen[name] += 1
+        yield f"{resource.item.name}/{resource.stem}/{name}/{seen[name]}"

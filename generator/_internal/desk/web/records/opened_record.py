@@ -1,0 +1,68 @@
+"""A published table with what the auditor sees beside it: payees and history."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from generator._internal.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator._internal.audit.flags.find_flags import completed
+from generator._internal.audit.flags.flagged_rows import forget_tables, is_figure
+from generator._internal.audit.flags.picked_rows import PickedRow, row_subjects
+from generator._internal.checks.books.parties import party_files
+from generator._internal.checks.books.rows import Row
+from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.review.table_rows import RowCard, row_cards, with_parties
+from generator._internal.git.queries import NO_VERSIONS
+from generator._internal.history.rows.row_lives import follow_rows, lives_by_row
+from generator._internal.history.rows.row_log import RowDict, row_dict
+from generator._internal.model.flag import Flag
+from generator._internal.model.resource import Resource
+from generator._internal.model.spoken_references import row_keys
+from generator._internal.model.table import Table
+from generator._internal.model.village import Village
+from generator._internal.site.village.correction_reasons import offices_of
+from generator._internal.site.village_data import village_data
+
+
+class OpenedRecord:
+    """``rows`` go by their keys. They name persons as the site does today; else they have only figures."""
+
+    def __init__(self, books: CorrectedBooks, resource: Resource) -> None:
+        self.books, self.resource = books, resource
+        self._site = site = village_data(books.checked_village, books.config, NO_VERSIONS)
+        self.hides_persons = resource.path not in site.tables
+        cards = row_cards(_figures(resource.table) if self.hides_persons else site.tables[resource.path])
+        if parties := books.once(party_files).get(resource.path):
+            cards = with_parties(cards, parties.by_row, parties.former)
+        self.rows = dict(zip(row_keys(resource.table, resource.item.schema), cards, strict=True))
+        shown = next(one for one in site.items[resource.item.name] if one.path == resource.path)
+        self.parts = {name: row_cards(table) for name, table in shown.parts.items()}
+        self.commits = books.commits([resource]).get(resource.path, [])
+
+    def flag(self, row: RowCard) -> Flag:
+        """Return the flag that a row raises once somebody has asked about it."""
+        index, subjects = row.number - 1, list(row_subjects(self.resource, self.commits))
+        flag = PickedRow().on(Row(self.resource, self.resource.table, index), subjects[index])
+        forget_tables()
+        return completed(flag, PickedRow(), self.books)
+
+    def history(self, row: RowCard | None = None) -> list[RowDict]:
+        """Return the versions of one row, or of all."""
+        lives = follow_rows(self.commits)
+        if row is not None and not self.resource.item.is_document:
+            own = lives_by_row(self.commits, self.resource.table).get(row.number - 1)
+            lives = [own] if own else []
+        return [row_dict(life, self.resource.village, offices_of(self._site), set()) for life in lives]
+
+
+def open_record(context: AppContext, village: Village, item: str, stem: str) -> OpenedRecord | None:
+    """Return a village's record, unless it is gone or held back."""
+    snapshot = context.whole_county()
+    books = context.flags.books(village, snapshot, context.day(snapshot), context.statuses.checked)
+    named = (one for one in books.package.resources if (one.item.name, one.stem) == (item, stem))
+    return next((OpenedRecord(books, one) for one in named if not one.is_held_back), None)
+
+
+def _figures(table: Table) -> Table:
+    words = {field.name: [None] * len(table) for field in table.schema.fields if not is_figure(field)}
+    return replace(table, values={**table.values, **words})

@@ -1,0 +1,85 @@
+"""Routes by which the auditor finds any published row, opens it, and asks about it."""
+
+from __future__ import annotations
+
+from flask import Blueprint, abort, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.audit.flags.flag_log import StepKind, read_flag_log
+from generator._internal.audit.site.worklist import Question
+from generator._internal.desk.web.app_context import AppContext, current_context
+from generator._internal.desk.web.flags.flag_routes import note_step, step_form, version_of, village_named
+from generator._internal.desk.web.records.opened_record import OpenedRecord, open_record
+from generator._internal.desk.web.records.record_filter import filtered
+from generator._internal.desk.web.review.evidence_routes import original_of
+from generator._internal.desk.web.rows.asked_rows import referred_row
+from generator._internal.desk.web.views.receipt_views import ReceiptView
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.messages import _
+from generator._internal.records.receipt_store import look_up, store_of
+
+records = Blueprint("records", __name__)
+
+
+@records.get("/records")
+def show() -> str | AnyResponse:
+    """Return the published tables, newest first; or go to the row that a pasted ``reference`` names."""
+    context = current_context()
+    snapshot = context.snapshot()
+    villages = snapshot.county.villages
+    if found := referred_row(request.args.get("reference", ""), villages, context.package_of):
+        resource, key = found
+        if not key and not resource.item.is_document:
+            flash(_("找到了这张表，看不出问的是哪一行。"))
+        table = url_for(".table", village=resource.village.slug, item=resource.item.name, stem=resource.stem)
+        return redirect(f"{table}/{key}" if key else table)
+    whole = context.whole_county()
+    listed = context.flags.records(villages, whole, context.day(whole), context.statuses.checked)
+    listed.sort(key=lambda entry: entry[0].period.start, reverse=True)
+    places, choices = filtered([(place, *entry) for place, entry in enumerate(listed)], snapshot)
+    return render_template(
+        "records.html.j2",
+        records=[listed[place] for place in places],
+        villages={village.folder: village for village in villages},
+        choices=choices,
+        first=max(0, request.args.get("first", 0, int)),
+    )
+
+
+@records.get("/records/<village>/<item>/<stem>")
+def table(village: str, item: str, stem: str) -> str:
+    """Return every row of a table, and what was changed in it."""
+    context = current_context()
+    record = open_record(context, village_named(context, village), item, stem) or abort(404)
+    return _page(context, "record.html.j2", record)
+
+
+@records.route("/records/<village>/<item>/<stem>/<row>", methods=["GET", "POST"])
+def row(village: str, item: str, stem: str, row: str) -> AnyResponse | tuple[str, int]:
+    """Return one row with all that is known of it, or note a question about it."""
+    context = current_context()
+    record = open_record(context, village_named(context, village), item, stem) or abort(404)
+    books, card = record.books, record.rows.get(row) or abort(404)
+    flag = record.flag(card)
+    status = read_flag_log(books.village, books.config, books.as_of).status(flag)
+    receipts = [
+        ReceiptView(one, look_up(store_of(books.config.settings), one.sha256)) for one in card.receipts
+    ]
+
+    def render(**form: object) -> str:
+        facts = {"row": card, "receipts": receipts, "flag": flag, "status": status}
+        return _page(context, "record_row.html.j2", record, **facts, **form)
+
+    def note(kind: StepKind) -> AnyResponse:
+        note_step(context, books.village, flag, kind)
+        flash(_("问了。村里在「本月的事」里看得到。"))
+        return redirect(url_for("flags.one", village=books.village.slug, flag=flag.id))
+
+    version = version_of(Question(flag, books.village, status))
+    return step_form(render, version, [StepKind.ASK], StepKind.ASK, note)
+
+
+def _page(context: AppContext, template: str, record: OpenedRecord, **facts: object) -> str:
+    approved = (one for one in context.handed_in()[0] if one.commit and record.resource.path in one.paths)
+    sources = [(submission_slug(one.name), one, original_of(context, one)) for one in approved]
+    return render_template(template, record=record, resource=record.resource, sources=sources, **facts)
