@@ -3,12 +3,13 @@ title: 会议决策
 description: 村民（居民）会议和代表会议的一项决定：议题、表决、决议和实施情况
 fields:
   - {name: 议题, type: string, example: 三组蓄水池清淤和停水安排, role: lead, constraints: {required: true, maxLength: 60}}
-  - {name: 类别, type: string, example: 公益事业, role: category, words: [规划建设, 误工补贴, 集体资金物资使用, 公益事业, 帮扶人员和方案, 村规民约, 其他], constraints: {required: true}}
+  - {name: 类别, type: string, example: 公益事业, role: category, words: [规划建设, 误工补贴, 集体资金物资使用, 公益事业, 帮扶人员和方案, 村规民约, 其他]}
   - {name: 通知日, type: date, example: "2026-06-15"}
   - {name: 紧急, type: string, example: 否, description: 紧急情况下可以不提前十日通知，成员大会除外, constraints: {enum: [是, 否]}}
   - {name: 会议日, type: date, example: "2026-06-26", role: date, constraints: {required: true}}
-  - {name: 公布日, type: date, example: "2026-06-29", constraints: {required: true}}
-  - {name: 主持, type: string, example: 村委会主任, constraints: {required: true, maxLength: 200}}
+  - {name: 公布日, type: date, example: "2026-06-29"}
+  - {name: 主持, type: string, example: 村委会主任, constraints: {maxLength: 200}}
+  - {name: 地点, type: string, optional: true, fillers: [会议, 开会], constraints: {maxLength: 200}}
   - {name: 提议, type: string, example: 村党支部, constraints: {maxLength: 200}}
   - {name: 到会妇女, type: integer, unit: 人, example: "14", constraints: {minimum: "0"}}
   - {name: 决议, type: string, example: 同意清淤，用工和租水泵合计不超过 3000 元。, role: text, constraints: {required: true, maxLength: 2000}}

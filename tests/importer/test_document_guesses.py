@@ -88,9 +88,16 @@ def test_a_table_of_votes_gets_the_attendance_above_it():
     assert [found.fields[f"表决.0.{name}"] for name in ("应到", "实到", "同意")] == ["25", "20", "17"]
 
 
+@pytest.mark.parametrize("label", ["地点", "会议地点", "开会地点"])
+def test_the_place_of_a_meeting_is_no_part_of_its_decision(label: str):
+    found = read("meeting", "会议记录", "同意修路。", "施工地点：三组", f"{label}：村部", *SIGNED)
+
+    assert (found.fields["地点"], found.fields["决议"]) == ("村部", "同意修路。\n施工地点：三组")
+
+
 def test_the_clerk_answers_with_the_counts_or_says_that_there_are_none(county: Path):
     content = word_file(*MET, "上次同意18人，反对1人，弃权1人。", "本次同意修路。", *SIGNED)
-    given = ("--dry-run", "--set=主持=村主任", "--set=公布日=2026-10-15", "--set=类别=其他")
+    given = ("--dry-run",)
     counts = {"表决.1.同意": 17, "表决.1.反对": 3, "表决.1.弃权": 0}
 
     assert {cell for _code, cell in errors(imported(county, content, *given)[1])} == set(counts)

@@ -83,7 +83,10 @@ def _take(
     column = names.get(label) or names.get(stem) or (None if is_of_other_event(label) else longer)
     if column is None or not text:
         return is_signers(f"{label}：{text}") or (column is not None and not text)
-    is_consumed = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
+    is_named = any(stem.removeprefix(word) in names for word in ("", "会议", *column.fillers))
+    if column.is_optional and column.fillers and not is_named:
+        return False  # 施工地点 is not where people met
+    is_consumed = is_named or column.role in ("lead", "text")
     words = DAY.findall(text) if column.type == "date" else []
     day = day_in(words[0], signed if column.role == "date" else None) if len(words) == 1 else None
     if day:
