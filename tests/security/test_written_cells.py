@@ -23,7 +23,7 @@ FORMULAS = ("=1+1", "+补记一笔", "@镇农经站 要求改写", "＝合计", 
 @pytest.mark.parametrize("text", FORMULAS)
 def test_the_desk_refuses_a_formula_as_reason_role_or_place(text: str):
     for take in (reason_of, validate_role, lambda place: Posting(AS_OF, None, place).cells()):
-        with pytest.raises(GitRefusedError, match="当作公式"):
+        with pytest.raises(GitRefusedError, match="看成公式"):
             take(f" {text}")
 
 

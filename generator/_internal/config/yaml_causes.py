@@ -140,7 +140,7 @@ def _punctuation(line: str, keys: Container[str] | None) -> Iterator[_Step]:
         yield "yaml-quotes", {"what": what}, f"{value[1]}'{inner}'"
     elif " #" in value[3]:
         # A comment cuts off a value that continues on the next line.
-        what = N_("内容里有空格加 #，后面的会被当作备注")
+        what = N_("内容里有空格加 #，后面的会被看成备注")
         yield "yaml-quotes", {"what": what}, line.replace(" #", "#")
 
 

@@ -64,6 +64,11 @@ def translate_term(text: str, figure: str = "") -> str:
     return FormattedMessage("{term}", {"term": term}, term) if term and _translator.get() else term
 
 
+def desk_term(name: str) -> str:
+    """Return the name of a column as an accountant says it; files keep the schema's."""
+    return {"主体": "核算单位", "公开主体": "公开单位"}.get(term := translate_term(name), term)
+
+
 def current_language() -> Language | None:
     """Return the current language; None is the source language."""
     return _language.get()

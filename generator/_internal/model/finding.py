@@ -8,6 +8,7 @@ from dataclasses import field
 from enum import StrEnum
 
 from generator._internal.messages import WORDING, WordedError, _, translate_again
+from generator._internal.messages.translate import desk_term
 from generator._internal.model.frozen import frozen
 
 
@@ -72,9 +73,20 @@ class Finding:
         return _(wording.message).format_map(facts), _(wording.hint).format_map(facts)
 
     @property
+    def desk_message(self) -> str:
+        """Return what is wrong, in terms of the desk's pages."""
+        return self._in_desk_terms(self.message)
+
+    def _in_desk_terms(self, text: str) -> str:
+        for names in (str(self.facts.get(fact, "")) for fact in ("column", "columns")):
+            text = text.replace(names, "、".join(map(desk_term, names.split("、"))))
+        return text
+
+    @property
     def desk_hint(self) -> str:
         """Return what to do, in terms of the desk's pages."""
-        return self._hint_from(WORDING[self.code].at_desk if self.code in WORDING else "")
+        template = WORDING[self.code].at_desk if self.code in WORDING else ""
+        return self._in_desk_terms(self._hint_from(template))
 
     @property
     def sheet_hint(self) -> str:

@@ -68,7 +68,7 @@ def test_a_village_with_only_a_ledger_raises_nothing_and_is_not_called_clean(roo
     text = said(root, "qingshi")
 
     assert listed(root) == []
-    assert "列出疑点 0 个" in text and "不能当作证明" in text and "没有发现问题" not in text
+    assert "列出疑点 0 个" in text and "不能作为证明" in text and "没有发现问题" not in text
 
 
 @pytest.mark.parametrize(

@@ -104,6 +104,20 @@ def test_each_role_has_the_banner_of_its_own_turn(desk: Desk):
     assert re.findall('(?:href|action)="/(?:review|done|works)', administrator.get("/").html) == []
 
 
+@in_county(lean_git_county)
+def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
+    clerk = desk.person("clerk")
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
+
+    page = clerk.get("/")
+
+    assert re.search("该您办 1 .*停水.* 等监委会 1 等审核 2026年10月 财务收支", page.text)
+    assert "该您办" not in clerk.get("/?state=waiting").text
+    assert "<table" not in page.html
+    assert "<table" in desk.person("township", "qingxi").get("/").html
+
+
 def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     hand_in(clerk, clerk.put_in("账.csv", ledger()))
@@ -319,7 +333,7 @@ def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: De
     supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
 
     assert register.read_text("utf-8").endswith(",2026-10-20,2026-11-05,村委会公开栏,\n")
-    assert banner(clerk) == "眼下没有等您办的 下面各村都办完了"
+    assert banner(clerk) == "眼下没有等您办的"
 
 
 def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: Desk, county: Path):

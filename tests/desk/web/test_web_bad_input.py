@@ -46,14 +46,14 @@ def test_a_hundred_sheets_are_too_many(clerk: Clerk):
 def test_a_value_that_a_spreadsheet_would_take_for_a_formula_is_refused(clerk: Clerk, start: str):
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME + start, EXPENSE))
 
-    assert "表格软件会把它当作公式" in page.text
+    assert "表格软件会把它看成公式" in page.text
 
 
 def test_a_formula_that_is_typed_into_a_cell_is_refused_too(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
     page = clerk.mend(page, {"K4": "=cmd|' /c calc'!A0"})
 
-    assert "表格软件会把它当作公式" in page.text
+    assert "表格软件会把它看成公式" in page.text
 
 
 def test_a_cell_or_a_name_is_text_and_never_markup(clerk: Clerk):

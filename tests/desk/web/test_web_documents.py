@@ -15,9 +15,11 @@ from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.config.county_config import load_config
 from generator._internal.desk.web.views.document_view import document_view
 from generator._internal.importer.documents.document_fields import tidy_fields
+from generator._internal.model.finding import Finding, Place, Severity
 from generator._internal.model.period import read_stem
 from generator._internal.records.document_yaml import document_text, fields_of
 from generator._internal.records.stored_files import record_stem
+from generator._internal.tables.cell_findings import CellFinding
 from tests.support.desk.clerks import (
     Clerk,
     enrolled,
@@ -298,6 +300,27 @@ def test_minutes_give_their_votes_and_leave_nothing_out(clerk: Clerk):
     votes = [fields[f"表决.0.{name}"] for name in ("会议", "应到", "实到", "同意", "反对", "弃权")]
     assert votes == ["村民代表会议", "42", "38", "36", "1", "1"]
     assert "同意维修三组机耕道。" in fields["决议"]
+
+
+def test_minutes_that_were_read_are_shown_as_their_public_page(clerk: Clerk):
+    text = "青石村村民代表会议记录\n时间：2026年11月5日\n地点：村部\n议题：修路\n应到42人，实到38人。\n"
+    text += "同意维修机耕道。\n同意36票，反对1票，弃权1票。\n青石村村民委员会\n2026年11月6日\n"
+
+    (address,) = re.findall('<iframe[^>]* src="([^"]+)"', clerk.put_in("记录.txt", text.encode()).html)
+
+    assert re.search("同意维修机耕道.*地点 村部", clerk.get(address).text)
+
+
+def test_a_form_folds_what_is_neither_filled_nor_required_nor_wrong():
+    item = load_config(ROOT).catalogue.versions["meeting"][-1]
+    error = Finding("cell-required", Place(""), "没有填", "", Severity.ERROR)
+    findings = [CellFinding(error, "", cell) for cell in ("通知日", "落实.0.完成日")]
+
+    view = document_view(item, {"主持": "主任", "决定.0.金额": "5"}, findings)
+
+    assert [one.name for one in view.head if not one.is_spare] == ["议题", "通知日", "会议日", "主持", "决议"]
+    folded = {one.name: [one.columns[index].name for index in one.spare] for one in view.lists if one.is_open}
+    assert folded == {"决定": ["关联", "期限"], "落实": ["计划日", "说明"]}
 
 
 def test_a_text_that_does_not_say_what_it_is_asks_once(clerk: Clerk):

@@ -165,7 +165,7 @@ def test_a_column_that_she_assigns_to_the_payee_goes_only_to_the_private_file(
 ) -> None:
     enrolled(clerk)
     page = clerk.put_in("账.csv", "\n".join((TITLE, HEADING, OPENING, INCOME, f"{EXPENSE}甲施工队")).encode())
-    assert "<option>对方</option>" in page.html
+    assert '<option value="对方">' in page.html
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
     page = clerk.follow(
         clerk.post(f"{work_of(page)}/words", form | {"heading.0": "备注", "column.0": "对方"})

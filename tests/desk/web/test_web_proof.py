@@ -204,7 +204,7 @@ def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: C
     page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
     assert 'title="合计：与上面各行核对相符">小计/合计</a>' in page.html
     assert ">不收</a>" not in page.html
-    assert "有内容的 23 格：12 格收进记录；11 格看懂了" in page.text
+    assert "有内容的 23 格：12 格收进记录；11 格是标题" in page.text
 
 
 def test_answers_from_a_stale_page_show_what_the_other_clerk_answered(clerk: Clerk):

@@ -132,12 +132,12 @@ def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
         "李小二,一组,350",
     )
     page = clerk.put_in("账.csv", "\n".join((*rows, "合计,,550")).encode())
-    assert (filled_buttons(page), "都对上了" in page.text) == (["是，照收"], False)
+    assert (filled_buttons(page), "都对上了" in page.text) == (["是这张表"], False)
 
     page = on_card(clerk, page, "words", "of.0", "spelling.0", "word.0")
 
     assert "都对上了" in page.text
-    assert "「秋粮」：照收" in page.text
+    assert "「秋粮」：看过了" in page.text
 
 
 @pytest.mark.parametrize(("act", "is_linked"), [("yes", True), ("no", False), ("", False)])

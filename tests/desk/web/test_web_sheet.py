@@ -146,7 +146,8 @@ def test_a_missing_column_is_filled_once_for_all_rows(clerk: Clerk):
     lines = ledger(row).decode("gbk").splitlines()
     without = [lines[0], *(",".join((*line.split(",")[:4], *line.split(",")[5:])) for line in lines[1:])]
     page = clerk.put_in("账.csv", "\r\n".join(without).encode("gbk"))
-    assert "「主体」全表都是" in page.text
+    assert "「核算单位」全表都是" in page.text
+    assert "主体" not in page.text
 
     form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "set.主体": "村集体"}
     page = clerk.follow(clerk.post(f"{work_of(page)}/words", form))

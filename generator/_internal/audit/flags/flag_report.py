@@ -171,7 +171,7 @@ class FlagReport:
         if gone := sum(not one.is_closed for _slug, one in self.found.gone):
             said = _("另有 {count} 个问过、现在不再出现、还没有办结；审计网站把它们也算作没办结的。")
             yield said.format(count=gone) + "\n"
-        yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能当作证明。") + "\n"
+        yield _("疑点是要问的问题，不是结论。回扣一类的事在记录里不留痕迹，列不出疑点也不能作为证明。") + "\n"
 
     def warnings(self) -> Iterator[str]:
         """Yield what makes the list incomplete or a state wrong."""

@@ -56,7 +56,7 @@ def validate_cell(text: str, what: str, *, longest: int = LONGEST) -> str:
     """Return a one-line text for publications.csv; as ``validate_line``, but also refuses a formula."""
     line = validate_line(text, what, longest=longest)
     if FORMULA.match(line):
-        problem = _("{what}以「{start}」开头，表格软件会把它当作公式。请去掉开头的这个符号")
+        problem = _("{what}以「{start}」开头，表格软件会把它看成公式。请去掉开头的这个符号")
         raise GitRefusedError(problem.format(what=what, start=line[0]))
     return line
 

@@ -178,7 +178,7 @@ class RemoteMerge:
             if (blob is not None and not blob.is_plain) or not (is_record or path in reviewer_files):
                 raise GitRefusedError(
                     _(
-                        "带来的主线改动了公开内容以外的文件（{path}），没有并入，等待审核的照收。"
+                        "带来的主线改动了公开内容以外的文件（{path}），没有并入，等待审核的都收下了。"
                         "请管理员用 git 核对后处理。"
                     ).format(path=self._record_roots.display_path(path))
                 )

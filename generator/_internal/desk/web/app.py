@@ -51,6 +51,7 @@ from generator._internal.desk.web.rows.row_routes import rows
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
+from generator._internal.messages.translate import desk_term
 from generator._internal.model.finding import SetupError
 from generator._internal.system.disk_errors import is_disk_full
 
@@ -76,6 +77,7 @@ def create_app(context: AppContext) -> Flask:
     app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
     # For macros too, which see no context.
     app.jinja_env.globals["is_county_desk"] = context.county_desk is not None
+    app.jinja_env.filters["term"] = desk_term
     app.jinja_env.add_extension("jinja2.ext.i18n")
     app.jinja_env.install_gettext_callables(  # type: ignore[attr-defined]
         _, lambda singular, plural, n: _(singular if n == 1 else plural), newstyle=True

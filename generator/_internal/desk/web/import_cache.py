@@ -131,7 +131,7 @@ class ImportedUpload:
     @property
     def summary(self) -> ImportSummary:
         """Return what the month board shows of the upload."""
-        errors = (finding.finding.message for _file, finding in self.findings if finding.finding.is_error)
+        errors = (found.finding.desk_message for _file, found in self.findings if found.finding.is_error)
         paths = dict.fromkeys(table.target.display_path for table in self.report.placed)
         is_published = bool(paths) and all(table.state == ImportState.SAME for table in self.report.placed)
         return ImportSummary(tuple(paths), next(errors, ""), is_published)

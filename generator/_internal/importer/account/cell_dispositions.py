@@ -32,7 +32,7 @@ class Disposition(StrEnum):
 
 DISPOSITION_WORDS = {
     Disposition.TAKEN: N_("收进记录"),
-    Disposition.UNDERSTOOD: N_("看懂了，不是记录"),
+    Disposition.UNDERSTOOD: N_("是标题、表头、合计等"),
     Disposition.LEFT_OUT: N_("没有收"),
     Disposition.OPEN: N_("还不知道是什么"),
 }

@@ -188,7 +188,7 @@ def _account(
         {re.sub(r"[^\d*]", "", number) for number in export.numbers}, key=lambda n: ("*" in n, n)
     )
     if file.entity and file.entity not in ledgers:
-        problem = _("{village}的账上没有这个主体的银行存款，有的是：{known}")
+        problem = _("{village}的账上没有这个单位的银行存款，有的是：{known}")
         raise BankError(problem.format(village=village.name, known=_("、").join(ledgers) or _("（没有）")))
     tail = numbers[0][-4:] if numbers and numbers[0][-4:].isdigit() else ""
     digest = _digest(numbers[0], village.code) if tail and "*" not in numbers[0] else ""
@@ -196,7 +196,7 @@ def _account(
         a for a in files.accounts.values() if tail and a.tail == tail and digest in ("", a.digest or digest)
     ]
     if known and file.entity not in ("", known[0].entity):
-        raise BankError(_("这个账户以前是作为{entity}的交的，请核对主体").format(entity=known[0].entity))
+        raise BankError(_("这个账户以前是作为{entity}的交的，请核对是谁的").format(entity=known[0].entity))
     if known:
         return known[0]
     is_vouched = Override.NEW_ACCOUNT in file.overrides
@@ -222,7 +222,7 @@ def _account(
         )
         raise BankError(problem, Override.NEW_ACCOUNT)
     if not entity:
-        raise BankError(_("看不出这是哪个主体的账户，请写明：{known}").format(known=_("、").join(ledgers)))
+        raise BankError(_("看不出这是谁的账户，请写明：{known}").format(known=_("、").join(ledgers)))
     if own and not is_vouched:
         raise BankError(_("这不是{entity}以前交过的账户").format(entity=entity), Override.NEW_ACCOUNT)
     return BankAccount(max(files.accounts, default=0) + 1, entity, tail, digest)

@@ -13,7 +13,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         example="表.xlsx 第 2 行 | heading=扣款 | holds=金额，和别的列算不到一起 | typed=扣款",
     ),
     "sheet-amount-meaning": Wording(
-        N_("「{heading}」{doubt}，不能直接当作「{column}」"),
+        N_("「{heading}」{doubt}，不能直接填进「{column}」"),
         N_(
             "请在表里加一列「{column}」；它确实就是的，写 --map {typed}={column}；是别的列的，写 --map {typed}=列名"
         ),
@@ -123,7 +123,7 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         example="表.xlsx 第 3 行",
     ),
     "sheet-category-sums": Wording(
-        N_("这张表只有各类收支的合计，没有一笔一笔的账；财务收支要逐笔公开，合计不能当作一笔"),
+        N_("这张表只有各类收支的合计，没有一笔一笔的账；财务收支要逐笔公开，合计不能算一笔"),
         N_(
             "请交本月的现金日记账、银行存款日记账或银行流水，每笔有日期、摘要和金额；各类的合计，网页会自己算出来"
         ),
@@ -280,7 +280,7 @@ HEADINGS: dict[str, Wording] = {
         example="表.xlsx | reason=余额",
     ),
     "sheet-heading-likely": Wording(
-        N_("「{heading}」当作「{column}」"),
+        N_("「{heading}」这一列填进了「{column}」"),
         N_("请核对；不是的，请改表头"),
         "warning",
         example="表.xlsx 第 2 行「名称」 | column=名称 | heading=资源名称",

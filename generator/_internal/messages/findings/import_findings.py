@@ -22,10 +22,10 @@ BOOKS: dict[str, Wording] = {
         example="名单.xlsx | word=取消",
     ),
     "sheet-account-twice": Wording(
-        N_("{period}「{account}」有两本账：这一张和{other}；一个主体的银行存款、现金各只公开一本"),
+        N_("{period}「{account}」有两本账：这一张和{other}；一个单位的银行存款、现金各只公开一本"),
         N_(
             "是几个存折的，请合成一张表：上月结转写各存折之和（上期漏了的存折，先更正上期），各笔按日期排，"
-            "结余空着；是两个主体的，请各加一列「主体」写明；交重了的，只留一张"
+            "结余空着；是两个单位的，请各加一列「核算单位」写明；交重了的，只留一张"
         ),
         example="账.xlsx | account=村集体 银行 | other=账.xlsx 基本户 | period=2026年3月",
     ),
@@ -176,7 +176,7 @@ BOOKS: dict[str, Wording] = {
         example="账.xlsx 第 4 行「类别」 | value=内部转账",
     ),
     "sheet-day-guessed": Wording(
-        N_("「{value}」按前后各行的顺序，当作 {month} 月 {day} 日收下了：表格软件会去掉末尾的 0"),
+        N_("「{value}」按前后各行的顺序，记成了 {month} 月 {day} 日：表格软件会去掉末尾的 0"),
         N_("如果是 {other} 日，请写成「{month}月{other}日」"),
         "warning",
         example="账.xlsx 第 6 行「日期」 | value=9.3 | month=9 | day=30 | other=3",
@@ -638,7 +638,7 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx | example=2026Q1",
     ),
     "sheet-period-other": Wording(
-        N_("标题写的是{stated}，与「{item}」的公开周期不符"),
+        N_("标题写的是{stated}，「{item}」不按这样的期间公开"),
         N_("请在标题里写明是哪一期，或用 --period 写明，例如 {example}"),
         at_desk=N_("请选择这张表是哪一期的"),
         in_sheet=N_("请在标题里写明是哪一期，例如 2026年第一季度"),
@@ -687,10 +687,10 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),
     "sheet-words-unread": Wording(
-        N_("标题、工作表名或文件名里的「{words}」看不懂，这张表当作了{village}这一期的{item}"),
+        N_("标题、工作表名或文件名里的「{words}」看不懂，这张表先按{village}这一期的{item}收下了"),
         N_("不是的，请不要交；是的，可以删去这几个字，或加 --map 标题:{words}=照收"),
         "warning",
-        at_desk=N_("是的，按「是，照收」，或删去这几个字；不是的，请不要交"),
+        at_desk=N_("是的，按「是这张表」，或删去这几个字；不是的，请不要交"),
         in_sheet=N_("是的，请删去这几个字；不是的，请不要交"),
         example="表.xlsx | item=高龄津贴 | village=青石村 | words=申请",
     ),

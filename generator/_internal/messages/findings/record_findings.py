@@ -392,7 +392,7 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-02.csv 第 5 行「支出」 | example=，例如 1234.50 | step=0.01 | value=320.505",
     ),
     "cell-formula": Wording(
-        N_("内容以「{start}」开头，表格软件会把它当作公式"),
+        N_("内容以「{start}」开头，表格软件会把它看成公式"),
         N_("请去掉开头的这个符号"),
         example="finance/2026-02.csv 第 6 行「摘要」 | start=@",
     ),
@@ -487,7 +487,7 @@ RECORDS: dict[str, Wording] = {
         example="village_rules/2026.yaml 第 4 行",
     ),
     "yaml-comment": Wording(
-        N_("「{text}」以 # 开头，被当作备注，不会公开"),
+        N_("「{text}」以 # 开头，被看成备注，不会公开"),
         N_("是正文的，请把这一项的全部内容放进一对英文单引号；确实是备注的，请另起一行，写成「# 备注」"),
         "warning",
         example="notice/2026-02-20.yaml 第 4 行 | text=#2 水泵。",

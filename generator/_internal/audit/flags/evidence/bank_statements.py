@@ -81,7 +81,7 @@ class OnlyAtBank(_BankFlag):
     )
     example = N_("1 月 12 日银行收到租金 900 元，账上没有。")
     why = N_("私自取走的钱、收了不入账的钱，账上自己加得平，只在银行留下痕迹。")
-    innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的主体或现金账上。")
+    innocent = N_("票据还没有报来；手续费、利息漏记；记到了别的单位的账或现金账上。")
     look_at = N_("向银行调这一笔的凭证，看是谁办的、钱到了哪里；核对支票存根和印鉴由谁保管。")
 
     large_expense: Decimal = LARGE_EXPENSE

@@ -64,7 +64,7 @@ class SumFlag(RedFlag):
             elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
             for said, rows in (
                 (_("{rows}有 {amount} 元账上没有找到；它可能记在的月份，账不在这里，没有比对。"), unknown),
-                (_("{rows}也少 {amount} 元，当作了别的表里已经提出的同一笔钱。"), again),
+                (_("{rows}也少 {amount} 元，算成了别的表里已经提出的同一笔钱。"), again),
                 (_("{rows}的 {amount} 元没有写关联，是按名称、对方或金额算给「{table}」的。"), guessed),
                 (_("{rows}写明有 {amount} 元不经村账，要向付款或代管的单位核对。"), elsewhere),
             ):

@@ -24,7 +24,7 @@ class CashAboveLimit(RedFlag):
     title = N_("账上的现金超过限额")
     question = N_("这些现金还在保险柜里吗？")
     rule = N_(
-        "一个主体账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。金额是最多时的结余。"
+        "一个单位账上的现金超过 {cash_limit} 元，{days} 个工作日内没有发出去或存回银行。金额是最多时的结余。"
     )
     example = N_(
         " 3 月 3 日收了 12000 元现金，27 日才发出去。"

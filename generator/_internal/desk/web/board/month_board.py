@@ -88,6 +88,7 @@ class MonthBoard:
     counts: Mapping[State, int]
     columns: Sequence[str]
     groups: Sequence[tuple[str, Sequence[BoardRow]]]
+    own_list: Sequence[tuple[str, Sequence[Entry]]] | None  # replaces the rows if there is one village
     trouble: str
     refusal: str
 
@@ -131,6 +132,8 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
     rows.sort(key=lambda pair: (turns.index(pair[0].turn), pair[0].first.state.rank if pair[0].first else 0))
     state = next((state for state in State if state == choice.get("state")), None)
     listed = [row for row, entries in rows if state is None or any(entry.state is state for entry in entries)]
+    shown = [entry for entry in every if state in (None, entry.state)]
+    by_turn = [(_group_title(context, turn), [one for one in shown if one.turn is turn]) for turn in turns]
     counts = Counter(entry.state for entry in every)
     own_places = place_titles(context.account.places if context.account else (EVERYWHERE,), snapshot)
     return MonthBoard(
@@ -150,6 +153,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
             for turn in turns
             if (members := [row for row in listed if row.turn is turn])
         ],
+        own_list=by_turn if len(snapshot.county.villages) == 1 else None,
         trouble=trouble,
         refusal=proof.refusal if context.may(Action.READ) or context.county_desk else "",
     )

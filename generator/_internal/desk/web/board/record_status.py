@@ -159,7 +159,7 @@ def _status(
     item, period, resource, due = obligation.item, obligation.period, obligation.resource, obligation.due
     line = max(obligation.lines, key=lambda line: line.attempt, default=None)
     if resource is not None:
-        error = next((finding.message for finding in resource.findings if finding.is_error), "")
+        error = next((finding.desk_message for finding in resource.findings if finding.is_error), "")
         name, digest = record_name(resource), _logged_digest(resource, config.settings.content)
         postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
         return replace(

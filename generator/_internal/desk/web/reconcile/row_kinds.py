@@ -34,7 +34,7 @@ class Tint(StrEnum):
 
     @property
     def word(self) -> str:
-        """Return what the column 当作 says."""
+        """Return what the column 这行是 says."""
         return _(_WORDS[self])
 
 

@@ -20,6 +20,7 @@ from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, text_field, uploads_of
 from generator._internal.desk.web.import_cache import ImportedUpload, document_draft
+from generator._internal.desk.web.routes.preview_routes import previewed_pages
 from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
 from generator._internal.desk.web.rows.row_form import row_page
 from generator._internal.desk.web.rows.thing_choice import choices_by_role, thing_choice, with_link
@@ -96,6 +97,7 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=_periods(context, item, hints),
         source=source,
+        pages=previewed_pages(context, [table.target.display_path for table in imported.tables]),
         named=choices_by_role(context, village, item, "--".join(filter(None, (hints.period, hints.slug))))
         if village
         else {},

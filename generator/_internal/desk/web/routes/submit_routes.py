@@ -263,7 +263,7 @@ def _asks_why(context: AppContext, imported: ImportedUpload) -> bool:
 def _form_problem(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> str:
     if not imported.tables:
         # A row can become wrong while its preview is open, by what a colleague hands in.
-        errors = (found.finding.message for _file, found in imported.findings if found.finding.is_error)
+        errors = (found.finding.desk_message for _file, found in imported.findings if found.finding.is_error)
         return _("没有可以提交的表：先把错误改好。") + (next(errors, "") if is_row(imported.upload) else "")
     if not form["role"]:
         return _("请写是谁编制的，例如「报账员」。")

@@ -48,7 +48,7 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
     for _file, finding in imported.findings if imported else ():
         by_column[finding.cell].append(finding)
     sections = [
-        [_field(item, column, cells.get(column.name, ""), by_column) for column in section]
+        [_field(item, column, cells.get(column.name, ""), by_column[column.name]) for column in section]
         for section in _sections(draft)
     ]
     shown = {view.name for section in sections for view in section}
@@ -102,10 +102,8 @@ def _is_worked_out(item: DisclosureItem, column: Field) -> bool:
     return column == numbered_column(item) or is_owed or column.is_derived
 
 
-def _field(
-    item: DisclosureItem, column: Field, text: str, findings: Mapping[str, list[CellFinding]]
-) -> FieldView:
-    view = field_view(column, column.name, text, findings, translate_term(column.name))
+def _field(item: DisclosureItem, column: Field, text: str, findings: list[CellFinding]) -> FieldView:
+    view = field_view(column, column.name, text, findings)
     if _is_worked_out(item, column):
         help_text = _("不填就接着往下编") if column == numbered_column(item) else _("不用改，照别的数算出来")
         return replace(view, is_required=False, help=help_text)

@@ -21,7 +21,7 @@ from generator._internal.importer.documents.fields.document_account import (
 from generator._internal.importer.documents.identify_document import identify_document, is_document_text
 from generator._internal.importer.documents.reading.text_source import Block, read_source
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex
-from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import _, desk_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 
@@ -59,11 +59,9 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
     recognised = read_document_source(context.uploads, upload, item)
     if not recognised.lines:
         return None
-    titles = {
-        list_name: translate_term(schema.title or list_name) for list_name, schema in item.parts.items()
-    }
+    titles = {name: schema.title for name, schema in item.parts.items()}
     lines_with_fields = [
-        (line, "、".join(titles.get(field, translate_term(field)) for field in line.fields))
+        (line, "、".join(desk_term(titles.get(field) or field) for field in line.fields))
         for line in recognised.lines
     ]
     name = next(iter(upload.files))
@@ -72,7 +70,7 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
         tuple((line.text, fields) for line, fields in lines_with_fields),
         recognised.notes,
         tuple((line, _disposition_words(line, fields)) for line, fields in lines_with_fields),
-        translate_term(text_field_of(item)),
+        desk_term(text_field_of(item)),
     )
 
 

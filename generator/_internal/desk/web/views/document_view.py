@@ -9,20 +9,19 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.importer.documents.document_fields import is_long
-from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import _, desk_term, translate_term
 from generator._internal.model.frozen import frozen
-from generator._internal.model.item import DisclosureItem, Field, TableSchema
+from generator._internal.model.item import DisclosureItem, Field
 from generator._internal.records.document_yaml import field_name, rows_of
 from generator._internal.tables.cell_findings import CellFinding
 
 _DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _BLANK_ROWS, _MORE_ROWS = 1, 5
-FindingsByField = Mapping[str, Sequence[CellFinding]]
+FindingsByField = defaultdict[str, list[CellFinding]]
 
 
 @frozen
@@ -41,10 +40,15 @@ class FieldView:
     is_wrong: bool
     role: str = ""
 
+    @property
+    def is_spare(self) -> bool:
+        """Return whether the form folds it away."""
+        return not (self.text or self.is_required or self.messages)
+
 
 @frozen
 class ListView:
-    """One list of a document, as a grid: ``is_open`` when it holds anything or something is wrong with it."""
+    """One list of a document, as a grid; ``spare`` has the indexes of the columns that are folded away."""
 
     name: str
     title: str
@@ -54,6 +58,7 @@ class ListView:
     messages: tuple[str, ...]
     is_open: bool
     is_needed: bool = False
+    spare: tuple[int, ...] = ()
 
 
 @frozen
@@ -73,24 +78,11 @@ def document_view(
     item: DisclosureItem, fields: Mapping[str, str], cell_findings: Sequence[CellFinding], more: str = ""
 ) -> DocumentView:
     """Return the form of ``item`` filled with ``fields``; the list called ``more`` gets more empty rows."""
-    by_field: defaultdict[str, list[CellFinding]] = defaultdict(list)
+    by_field: FindingsByField = defaultdict(list)
     for finding in cell_findings:
         by_field[finding.cell].append(finding)
-    head = tuple(
-        field_view(field, field.name, fields.get(field.name, ""), by_field, translate_term(field.name))
-        for field in item.schema.fields
-    )
-    # A list whose sum the form must state cannot be left empty.
-    needed = {
-        rule.part for rule in item.rules(PartTotals) if item.schema.field_named(rule.stated).is_required
-    }
-    lists = tuple(
-        replace(
-            _list(list_name, schema, fields, by_field, _MORE_ROWS if list_name == more else _BLANK_ROWS),
-            is_needed=list_name in needed,
-        )
-        for list_name, schema in item.parts.items()
-    )
+    head = tuple(field_view(f, f.name, fields.get(f.name, ""), by_field[f.name]) for f in item.schema.fields)
+    lists = tuple(_list(item, name, fields, by_field, wants_more=name == more) for name in item.parts)
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.messages[0]) for cell in cells if cell.is_wrong]
     for list_view in lists:
@@ -102,42 +94,35 @@ def document_view(
 
 
 def _list(
-    list_name: str, schema: TableSchema, fields: Mapping[str, str], by_field: FindingsByField, blank: int
+    item: DisclosureItem, part: str, fields: Mapping[str, str], by_field: FindingsByField, wants_more: bool
 ) -> ListView:
-    filled = rows_of(fields, list_name)
+    schema, filled = item.parts[part], rows_of(fields, part)
+    title = translate_term(schema.title or part)
     rows = []
-    for number, row in enumerate([*filled, *({} for _row in range(blank))]):
-        title = _("{list}第 {number} 行").format(
-            list=translate_term(schema.title or list_name), number=number + 1
-        )
-        row_findings = by_field.get(f"{list_name}.{number}", ())
+    for number, row in enumerate(
+        [*filled, *({} for _row in range(_MORE_ROWS if wants_more else _BLANK_ROWS))]
+    ):
+        row_title = _("{list}第 {number} 行").format(list=title, number=number + 1)
         cells = []
         for index, column in enumerate(schema.fields):
-            name = field_name(list_name, number, column.name)
-            cell_findings = {name: [*(row_findings if index == 0 else ()), *by_field.get(name, ())]}
-            cells.append(
-                field_view(
-                    column,
-                    name,
-                    row.get(column.name, ""),
-                    cell_findings,
-                    f"{title} {translate_term(column.name)}",
-                )
-            )
+            name = field_name(part, number, column.name)
+            findings = [*(by_field[f"{part}.{number}"] if index == 0 else ()), *by_field[name]]
+            cells.append(field_view(column, name, row.get(column.name, ""), findings, row_title))
         rows.append(tuple(cells))
-    columns = tuple(
-        field_view(column, column.name, "", {}, translate_term(column.name)) for column in schema.fields
-    )
-    messages = tuple(map(finding_text, by_field.get(list_name, ())))
-    title = translate_term(schema.title or list_name)
-    return ListView(
-        list_name, title, columns, tuple(rows), len(filled), messages, bool(filled or messages or blank > 1)
-    )
+    columns = tuple(field_view(column, column.name, "", []) for column in schema.fields)
+    unused = (index for index in range(len(columns)) if all(row[index].is_spare for row in rows))
+    spare = tuple(index for index in unused if filled or columns[index].name not in schema.short.ask)
+    messages = tuple(map(finding_text, by_field[part]))
+    # A list whose sum the form must state cannot be left empty.
+    sums = (item.schema.field_named(rule.stated) for rule in item.rules(PartTotals) if rule.part == part)
+    is_needed = any(stated.is_required for stated in sums)
+    is_noted = messages or any(cell.messages for row in rows for cell in row)
+    is_open = bool(filled or is_noted or is_needed or wants_more or (schema.short.ask and not fields))
+    return ListView(part, title, columns, tuple(rows), len(filled), messages, is_open, is_needed, spare)
 
 
-def field_view(field: Field, name: str, text: str, by_field: FindingsByField, title: str) -> FieldView:
-    """Return the form's field called ``name``, with ``text`` and the findings on it."""
-    findings = by_field.get(name, ())
+def field_view(field: Field, name: str, text: str, findings: list[CellFinding], row: str = "") -> FieldView:
+    """Return the form's field called ``name``, with ``text`` and its findings; ``row`` is its row's title."""
     choices = allowed_words(field)
     kind = "text"
     if choices and not field.words:
@@ -150,7 +135,7 @@ def field_view(field: Field, name: str, text: str, by_field: FindingsByField, ti
         kind = "long"
     return FieldView(
         name=name,
-        title=title,
+        title=f"{row} {desk_term(field.name)}".strip(),
         text=text,
         kind=kind,
         choices=choices if text in ("", *choices) else (text, *choices),
@@ -175,4 +160,4 @@ def _help(field: Field, kind: str) -> str:
 def finding_text(finding: CellFinding) -> str:
     """Return what is wrong and what to do about it."""
     hint = finding.finding.desk_hint
-    return f"{finding.finding.message}。{hint}" if hint else finding.finding.message
+    return f"{finding.finding.desk_message}。{hint}" if hint else finding.finding.desk_message

@@ -139,7 +139,7 @@ def view_sheet(
             text=text,
             typed=typed,
             state=state,
-            messages=tuple(dict.fromkeys(r.finding.message for r in cell_findings)),
+            messages=tuple(dict.fromkeys(r.finding.desk_message for r in cell_findings)),
             was=was,
             is_open=state == "error" or name == wanted.cell or row + 1 == wanted.row,
             is_personal=text == HIDDEN,

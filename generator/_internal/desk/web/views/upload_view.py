@@ -110,7 +110,7 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
 def filled_by_rule(tab: Tab) -> list[str]:
     """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
     findings = (cell_finding.finding for cell_finding in tab.read_back)
-    return list(dict.fromkeys(finding.message for finding in findings if finding.code != UNSURE_CATEGORY))
+    return list(dict.fromkeys(found.desk_message for found in findings if found.code != UNSURE_CATEGORY))
 
 
 @frozen
@@ -220,7 +220,7 @@ def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
     return FindingView(
         cell_finding.cell,
         finding.place.column or "",
-        finding.message,
+        finding.desk_message,
         finding.desk_hint,
         finding.is_error,
         is_in_picture=finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells,

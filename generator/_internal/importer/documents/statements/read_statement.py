@@ -123,7 +123,7 @@ def take_statement(
         if OPENING not in columns:
             rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
             if item.name != kind:
-                doubt(reading, heading_rows[0], _("「期初」先当作年初数填了；不是年初的，请改成年初的数"))
+                doubt(reading, heading_rows[0], _("「期初」先按年初数填了；不是年初的，请改成年初的数"))
         take_balance(reading, rows, "年末" if item.name == kind else "期末")
     for index in heading_rows:
         if EARLIER in columns:
