@@ -32,8 +32,8 @@ def _fields_by_label(item: DisclosureItem) -> dict[str, Field]:
     names: dict[str, Field] = {}
     for column in reversed(item.schema.fields):
         names |= dict.fromkeys(map(label_stem, (*column.aliases, column.name)), column)
-    # 推选 and 推选日 have one stem, so a whole name comes first.
-    names |= {column.name: column for column in item.schema.fields}
+    # 会议地点 and 会议日 have one stem, so a whole name comes first.
+    names |= {word + column.name: column for column in item.schema.fields for word in ("", *column.fillers)}
     main = item.schema.name_of("date")
     # In minutes, 时间 is the day of the meeting; in a notice it is that of what is announced.
     if main and main.endswith("日"):
@@ -77,16 +77,13 @@ def _take(
     signed: date | None,
 ) -> bool:
     """Fill the field of a label, and return whether the pair was consumed completely."""
-    stem = label_stem(label)
+    stem = label if label in names else label_stem(label)
     # 会议通知 is 通知, but the longer label says more than the field.
     longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
-    column = names.get(label) or names.get(stem) or (None if is_of_other_event(label) else longer)
+    column = names.get(stem) or (None if is_of_other_event(label) else longer)
     if column is None or not text:
         return is_signers(f"{label}：{text}") or (column is not None and not text)
-    is_named = any(stem.removeprefix(word) in names for word in ("", "会议", *column.fillers))
-    if column.is_optional and column.fillers and not is_named:
-        return False  # 施工地点 is not where people met
-    is_consumed = is_named or column.role in ("lead", "text")
+    is_consumed = stem in names or column.role in ("lead", "text") or stem.removeprefix("会议") in names
     words = DAY.findall(text) if column.type == "date" else []
     day = day_in(words[0], signed if column.role == "date" else None) if len(words) == 1 else None
     if day:
