@@ -45,7 +45,7 @@ disclosure:
   private: true
   also_holds: subsidy_totals
   privacy: {户主: surname}
-  # 要显示姓名的别的补贴，照样加一行「代号: 名称」。
+  # 要显示姓名的别的补贴，写进 county.yaml 的 subsidies。
   schemes:
     farmland: 耕地地力保护补贴
     elderly: 高龄津贴

@@ -219,5 +219,5 @@ def test_the_address_and_the_host_that_are_given_stay_with_the_county(tmp_path: 
         "keepers: [{name: a, role: 管理员, accounts: ['@a']}]", "utf-8"
     )
 
-    assert "\nsite_url: https://a.invalid/\n" in (root / "site_config/county.yaml").read_text("utf-8")
+    assert '\nsite_url: "https://a.invalid/"\n' in (root / "site_config/county.yaml").read_text("utf-8")
     assert "!content/.* @a" in cunwu("owners", "--root", root).stdout

@@ -293,6 +293,14 @@ def later_month(clerk: User, supervisor: User, public: Visitor) -> None:
     assert "50,450.00" in approve(supervisor, public, "later")
 
 
+def settings(administrator: User, installed: Installed) -> None:
+    title = "青禾 *公开* {{ 7 }} [栏](x)"
+    administrator.click("设置", "settings")
+    administrator.click("下一步：看看改动", "settings-change", {"title": title})
+    administrator.click("保存并公开", "")
+    wait_until(lambda: title in installed.public.get("/").text, installed.server.folder / "said")
+
+
 def doctor_follows_backup_and_stop(installed: Installed) -> None:
     server = installed.server
     assert health(server.store) == {"desk": "good", "accounts": "doubtful"}
@@ -350,4 +358,5 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
     assert "谭某庚" not in server.git("log", "--all", "--patch", "--no-textconv")
     verified = cunwu("verify", server.www / "current", "--all", cwd=server.root)
     assert verified.returncode == 0, verified.stdout + verified.stderr
+    settings(administrator, installed)
     doctor_follows_backup_and_stop(installed)

@@ -35,6 +35,8 @@ categories: {finance: 财务}
 contacts: [{title: 农经科, phone: 000-10010001}]
 asking: {email: a@example.invalid}
 thresholds: {tender: "1"}
+income_words: [{word: 光伏, category: 经营收入}]
+expense_words: [{word: 修路, category: 工程建设}]
 """
 _VILLAGE = """slug: xi
 name: 溪口村

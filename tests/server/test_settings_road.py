@@ -125,6 +125,14 @@ SWITCHES: dict[str, tuple[Switch, str, str]] = {
         MONTH,
         "wen@example.invalid",
     ),
+    "subsidies unshown income_words expense_words": (
+        setting(
+            "subsidies: [舞狮补助]\nunshown: [部门]\nincome_words: [{word: 光伏, category: 经营收入}]\n"
+            "expense_words: [{word: 修路, category: 工程建设}]"
+        ),
+        MONTH,
+        "维修水渠",
+    ),
     "thresholds": (setting('thresholds: {large_expense: "500", cash_limit: "10"}'), MONTH, "维修水渠"),
     "village name code kind bodies former_codes households valid_from": (
         setting(

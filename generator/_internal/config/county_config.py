@@ -128,17 +128,20 @@ def mask_digits(name: str) -> str:
     return _LONG_NUMBER.sub(lambda n: (n[0][16:] if len(n[0]) == 20 else "").rjust(len(n[0]), "*"), name)
 
 
-def load_config(root: Path, *, needs_private: bool = False, rules: Path | None = None) -> CountyConfig:
+def load_config(
+    root: Path, *, needs_private: bool = False, rules: Path | None = None, proposed: bytes = b""
+) -> CountyConfig:
     """Return the configuration below ``root``; raises SetupError at the first mistake.
 
     A county whose private content folder is missing is read as if it had none, unless the caller
-    ``needs_private``. Schemas and profiles are read below ``rules`` if that is given.
+    ``needs_private``. Schemas and profiles are read below ``rules`` if that is given, and ``proposed``
+    in place of county.yaml.
     """
     rules = rules or root
-    settings = load_settings(root, needs_private=needs_private)
+    settings = load_settings(root, needs_private=needs_private, proposed=proposed)
     if settings.lacks_lists:
         settings = replace(settings, private_content=None)
-    catalogue = load_catalogue(rules, settings.categories)
+    catalogue = load_catalogue(rules, settings.categories, settings.words)
     statutes = load_statutes(rules, settings.profile)
     workdays = load_workdays(rules)
     profile = load_profile(rules, settings.profile, settings.suggested_days, workdays)
@@ -190,13 +193,18 @@ def cited_articles(options: Mapping[str, object]) -> Iterator[Sequence[str]]:
             yield from (keys for keys in rule["articles"].values() if isinstance(keys, list))
 
 
-def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
-    """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
+def used_thresholds(catalogue: Catalogue) -> list[str]:
+    """Return the names of the thresholds to which the schemas refer."""
     items = [item for versions in catalogue.versions.values() for item in versions]
     rules = [
         rule for item in items for check in item.written_checks.values() for rule in written_rules(check)
     ]
-    used = sorted({rule["threshold"] for rule in rules if "threshold" in rule})
+    return sorted({rule["threshold"] for rule in rules if "threshold" in rule})
+
+
+def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
+    """Raise SetupError for a threshold that no schema uses, since it is most likely misspelt."""
+    used = used_thresholds(catalogue)
     for name in settings.thresholds:
         if name not in used:
             problem = _("没有哪个项目用到「{name}」，可以写的有：{allowed}")

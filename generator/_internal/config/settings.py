@@ -10,7 +10,8 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-from generator._internal.config.config_reader import Section, load_section
+from generator._internal.config.catalogue.county_words import FILE, NO_WORDS, CountyWords, county_words
+from generator._internal.config.config_reader import Section, decode_text, load_section, section_of
 from generator._internal.config.site_address import NO_ADDRESS, find_address, is_address
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
@@ -69,7 +70,7 @@ def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
     if channels.email and not _EMAIL.fullmatch(channels.email):
         section.fail(_("应当是一个邮箱地址"), "email")
     if channels.sms and _digits(channels.sms) not in {_digits(contact.phone) for contact in contacts}:
-        section.fail(_("这个号码要先写进 contacts：网页上只放办公电话"), "sms")
+        section.fail(_("网页上只放办公电话，这个号码也要列在县里的办公电话里"), "sms")
     return channels
 
 
@@ -149,6 +150,7 @@ class Settings:
     root: Path | None = None
     lists_folder: Path | None = None
     requires_register: bool = True
+    words: CountyWords = NO_WORDS
 
     @property
     def is_public_only(self) -> bool:
@@ -168,13 +170,14 @@ def lists_folder(root: Path) -> Path | None:
         return None
 
 
-def load_settings(root: Path, *, needs_private: bool = False) -> Settings:
+def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = b"") -> Settings:
     """Return the settings in ``root/site_config/county.yaml``; raises SetupError naming file and key.
 
     The private content folder is missing in any fresh clone. That is an error only with ``needs_private``,
     which is for work that would otherwise lose or overlook lists: publishing, sealing, erasing.
+    A ``proposed`` content is read in the file's place.
     """
-    section = load_section(root / "site_config" / "county.yaml", root)
+    section = section_of(*decode_text(FILE, proposed)) if proposed else load_section(root / FILE, root)
     county = section.section("county")
     start = section.day("disclosure_start")
     if start is None:
@@ -216,6 +219,7 @@ def load_settings(root: Path, *, needs_private: bool = False) -> Settings:
         languages=_languages(section),
         doors=section.texts("doors") or DOORS,
         items=section.texts("items"),
+        words=county_words(section),
         demo_receipts=root / "site_config" / "demo_receipts" if section.flag("demo") else None,
     )
     county.close()
@@ -275,6 +279,12 @@ def contacts_of(section: Section) -> tuple[Contact, ...]:
         offices.append(Contact(title, entry.text("phone"), hours))
         entry.close()
     return tuple(offices)
+
+
+def written_contacts(offices: Iterable[Contact]) -> list[dict[str, str]]:
+    """Return offices as ``contacts`` lists them."""
+    rows = ({"title": office.title, "phone": office.phone, "hours": office.hours} for office in offices)
+    return [{key: text for key, text in row.items() if text} for row in rows]
 
 
 def _thresholds(section: Section) -> dict[str, Decimal]:

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from generator._internal.config.yaml_causes import Spot, causes_in, seen_part
-from generator._internal.config.yaml_result import Lines, YamlProblem, YamlText
+from generator._internal.config.yaml_result import Lines, Span, YamlPath, YamlProblem, YamlText
 from generator._internal.messages import N_
 
 _STANDARD_TAGS = frozenset(
@@ -52,6 +52,27 @@ def read_any(text: str, known: Container[str] | None = None) -> YamlText:
         return YamlText(None, lines, tuple(causes_in(text, _first_break, known)))
     value = _construct(root, events, (), lines, problems) if root is not None else None
     return YamlText(value, lines, tuple(problems), tuple(doubts))
+
+
+def read_spans(text: str) -> tuple[dict[YamlPath, Span], dict[int, str]]:
+    """Return where each value of a valid document stands, and its comments by their places."""
+    spans, bare = {}, list(text)
+
+    def note(node: Any, path: YamlPath, start: int) -> int:
+        first, last = node.start_mark.index, node.end_mark.index
+        if isinstance(node, yaml.ScalarNode):
+            bare[first:last], ends = " " * (last - first), []
+        elif isinstance(node, yaml.MappingNode):
+            ends = [note(inner, (*path, key.value), key.start_mark.index) for key, inner in node.value]
+        else:
+            ends = [note(inner, (*path, at), inner.start_mark.index) for at, inner in enumerate(node.value)]
+        # The parser ends a block where the next value begins, behind that one's comments.
+        is_block = bool(ends) and not node.flow_style
+        spans[path] = Span(start, ends[-1] if is_block else len(text[:last].rstrip()), is_block)
+        return spans[path].end
+
+    note(yaml.compose(text, Loader=_Loader), (), 0)
+    return spans, {found.start(): found[0] for found in re.finditer("#[^\r\n]*", "".join(bare))}
 
 
 def _first_break(text: str) -> Spot | None:

@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import field
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator._internal.model.frozen import frozen
 
-Lines = dict[tuple[str | int, ...], int]
+YamlPath = tuple[str | int, ...]
+Lines = dict[YamlPath, int]
+
+
+class Span(NamedTuple):
+    """Where a value stands in a text, from its key on; a block has one key or item on each line."""
+
+    start: int
+    end: int
+    is_block: bool
 
 
 @frozen

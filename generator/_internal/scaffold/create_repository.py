@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -98,11 +97,6 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     files[".gitignore"] = ignored.encode()
     files["CODEOWNERS"] = code_owners(People(), "content", "github").encode()
     return dict(sorted(files.items()))
-
-
-def with_setting(settings: bytes, key: str, value: str) -> bytes:
-    """Return county.yaml with ``value`` in the line of ``key``, which may have been a comment."""
-    return re.sub(f"^(# )?{key}: .*", f"{key}: {value}", settings.decode(), flags=re.MULTILINE).encode()
 
 
 def place_files(

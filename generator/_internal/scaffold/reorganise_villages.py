@@ -6,20 +6,19 @@ successors. A new village gets a new folder.
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
+from generator._internal.config.settings import written_contacts
+from generator._internal.config.yaml_edit import with_values
 from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County, walk_county
-from generator._internal.records.village_file import read_village
 
 _VILLAGE, _REGISTER = "village.yaml", "publications.csv"
 _ONE_DAY = timedelta(days=1)
@@ -66,10 +65,8 @@ def close_and_succeed(
                 _("{village} {day} 才开始，不能在那以前撤销").format(village=old.name, day=old.valid_from)
             )
         path = config.settings.content / old.folder / _VILLAGE
-        text = _with_lines(path, {"valid_to": f'"{first - _ONE_DAY}"', "successors": _yaml_list(successors)})
-        files[path] = _verified_bytes(
-            config, path, text, replace(old, valid_to=first - _ONE_DAY, successors=successors)
-        )
+        ending = {"valid_to": str(first - _ONE_DAY), "successors": list(successors)}
+        files[path] = with_values(path.read_bytes(), ending)
     for new in news:
         files |= _new_village_files(config, county, new, olds, first)
     return files
@@ -81,22 +78,16 @@ def renamed(config: CountyConfig, village: Village, name: str, code: str) -> dic
     Its address stays; the code before goes on leading to it. Raises ChangeError.
     """
     path = config.settings.content / village.folder / _VILLAGE
-    lines: dict[str, str] = {}
-    after = village
+    values: dict[str, object] = {}
     if name and name != village.name:
         # The titles of its earlier tables go on naming it as it was.
-        names = tuple(dict.fromkeys((*village.former_names, village.name)))
-        lines |= {"name": _quoted(name), "former_names": f"[{', '.join(map(_quoted, names))}]"}
-        after = replace(after, name=name, former_names=names)
+        values |= {"name": name, "former_names": list(dict.fromkeys((*village.former_names, village.name)))}
     if code and code != village.code:
-        former = tuple(
-            dict.fromkeys(old_code for old_code in (*village.former_codes, village.code) if old_code != code)
-        )
-        lines |= {"code": f'"{code}"', "former_codes": _yaml_list(former)}
-        after = replace(after, code=code, former_codes=former)
-    if not lines:
+        former = dict.fromkeys(old for old in (*village.former_codes, village.code) if old != code)
+        values |= {"code": code, "former_codes": list(former)}
+    if not values:
         raise ChangeError(_("名称和代码都没有变"))
-    return {path: _verified_bytes(config, path, _with_lines(path, lines), after)}
+    return {path: with_values(path.read_bytes(), values)}
 
 
 def write_changes(config: CountyConfig, files: Mapping[Path, bytes]) -> list[Finding]:
@@ -137,59 +128,10 @@ def _new_village_files(
         raise ChangeError(_("{path} 已经存在").format(path=folder))
     contacts = list(dict.fromkeys(contact for old in olds for contact in old.contacts))
     bodies = list(dict.fromkeys(body for old in olds for body in old.bodies))
-    lines = [
-        f"slug: {new.slug}",
-        f"name: {_quoted(new.name)}",
-        f'code: "{new.code}"',
-        f"kind: {olds[0].kind}",
-    ]
-    lines += ["bodies:", *(f"  - {_quoted(body)}" for body in bodies)] if bodies else []
-    lines += ["contacts:"] if contacts else ["contacts: []"]
-    for contact in contacts:
-        lines += [f"  - title: {_quoted(contact.title)}", f"    phone: {_quoted(contact.phone)}"]
-        lines += [f"    hours: {_quoted(contact.hours)}"] if contact.hours else []
-    lines.append(f'valid_from: "{first}"')
+    facts = {"name": new.name, "code": new.code, "kind": olds[0].kind, "bodies": bodies or None}
+    values = facts | {"contacts": written_contacts(contacts), "valid_from": str(first)}
     header = ",".join(field.name for field in config.catalogue.register.schema.columns_of(()))
     return {
-        folder / _VILLAGE: "".join(f"{line}\n" for line in lines).encode(),
+        folder / _VILLAGE: with_values(f"slug: {new.slug}\n".encode(), values),
         folder / _REGISTER: f"{header}\n".encode(),
     }
-
-
-def _with_lines(path: Path, lines: Mapping[str, str]) -> str:
-    """Return the text of a village's file with some keys set anew; all the rest stays as it is written."""
-    text = path.read_bytes().decode("utf-8-sig")
-    end = "\r\n" if "\r\n" in text else "\n"
-    if not text.endswith("\n"):
-        text += end
-    for key, value in lines.items():
-        # A key with what is indented, or listed, below it.
-        key_block = re.compile(rf"^{key}[ \t]*:.*(?:\r?\n(?:[ \t]+|- ).*)*\r?\n", re.MULTILINE)
-        line = f"{key}: {value}{end}"
-        match = key_block.search(text)
-        text = text[: match.start()] + line + text[match.end() :] if match else text + line
-    return text
-
-
-def _verified_bytes(config: CountyConfig, path: Path, text: str, wanted: Village) -> bytes:
-    """Return ``text`` as bytes; raises ChangeError unless it reads back as the village ``wanted``."""
-    before = path.read_bytes()
-    content = text.encode()
-    path.write_bytes(content)
-    try:
-        parsed = read_village(path.parent, config, wanted.township)
-    finally:
-        path.write_bytes(before)
-    if isinstance(parsed, Finding):
-        raise ChangeError(parsed.message + _("。") + parsed.hint)
-    if parsed != wanted:
-        raise ChangeError(_("{path} 的写法特别，不能自动改，请手工改").format(path=config.display_path(path)))
-    return content
-
-
-def _yaml_list(texts: Sequence[str]) -> str:
-    return "[" + ", ".join(_quoted(text) for text in texts) + "]"
-
-
-def _quoted(text: str) -> str:
-    return json.dumps(text, ensure_ascii=False)

@@ -81,7 +81,7 @@ def test_a_retired_reviewer_admits_nobody_and_no_merge_brings_her_back(lists):
     assert lists.codes(lists.commit({PEOPLE: STAFF + FIRST}, retired, aside), old=retired) == {"change-setup"}
 
 
-def test_the_servers_desk_changes_records_and_reviewers_and_nothing_else(lists):
+def test_the_servers_desk_changes_records_and_reviewers_and_no_rules(lists):
     permitted = [{RECORD: "1", "mappings/baiyun/hexin.yaml": "{}"}, lists.adding(places="."), {PEOPLE: STAFF}]
     forbidden = [
         {COUNTY: f"{SETTINGS}sign_off: optional\n"},
@@ -97,6 +97,15 @@ def test_the_servers_desk_changes_records_and_reviewers_and_nothing_else(lists):
 
     assert [lists.codes(lists.commit(files), "desk") for files in permitted] == [set()] * 3
     assert [lists.codes(lists.commit(files), "desk") for files in forbidden] == [{"change-setup"}] * 9
+
+
+def test_the_servers_desk_changes_only_the_settings_of_its_form(lists):
+    own = f"{SETTINGS}subsidies: [舞狮补助]\n"
+    foreign = lists.commit({COUNTY: f"{own}private_hosts: [a.invalid]\n"})
+    tips = (lists.commit({COUNTY: own}), foreign, lists.commit({COUNTY: own}, foreign))
+
+    assert [lists.codes(tip, "desk") for tip in tips] == [set(), {"change-setup"}, {"change-setup"}]
+    assert lists.codes(tips[0]) == {"change-setup"}
 
 
 def test_the_servers_desk_still_needs_a_second_signature(lists):

@@ -28,7 +28,7 @@ def test_a_new_village_passes_the_servers_rules_and_its_people_are_invited_at_on
 
     form = administrator.follow(administrator.post("/villages", YANGLIU))
 
-    assert "已新增杨柳村" in form.text
+    assert "已新增杨柳村" in form.text and "要用区划代码作网址" in form.text
     assert re.findall(r'value="([^"]+)" selected', form.html) == ["clerk", FOLDER]
     assert git(county, "diff", "--name-status", start, "main").split() == [
         *("A", f"content/{FOLDER}/publications.csv", "A", f"content/{FOLDER}/village.yaml")

@@ -29,7 +29,7 @@ EXPECTED = (
     (r"GET /static/|\w+ /sign-in|\w+ /invitation/", (*ROLES, "nobody")),
     (r"\w+ /(reviewers|send|bundles|receive)", ()),
     (r"\w+ /bank", ("township", "auditor")),
-    (r"\w+ /(accounts|villages)", ("administrator",)),
+    (r"\w+ /(accounts|villages|settings)", ("administrator",)),
     (r"\w+ /account$|POST /sign-out|GET /$|GET /forms|GET /preview/guide/", ROLES),
     (r"GET /flags/assets/", ROLES),
     (r"POST /flags/.*/close", ("auditor",)),

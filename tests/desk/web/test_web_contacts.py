@@ -116,18 +116,18 @@ def test_a_waiting_submission_that_changes_more_than_the_numbers_cannot_be_appro
 
 
 @pytest.mark.parametrize(
-    "block",
+    ("block", "written"),
     [
-        "contacts: []\n",
-        "contacts:\n- title: 甲\n# 旧的\n\n  phone: '1'\n",
-        "contacts:\n  - {title: 甲, phone: '1'}\n",
+        ("contacts: []\n", '  - title: "乙"\n    phone: "12345"\n'),
+        ("contacts:\n- title: 甲\n# 旧的\n\n  phone: '1'\n", '# 旧的\n- title: "乙"\n  phone: "12345"\n'),
+        ("contacts:\n  - {title: 甲, phone: '1'}\n", '  - title: "乙"\n    phone: "12345"\n'),
     ],
 )
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
-def test_every_other_line_of_the_file_stays(block, end):
+def test_every_other_line_of_the_file_stays(block, written, end):
     def file(middle: str) -> bytes:
         return f'name: 甲村\n{middle}\n# 户数\nhouseholds: "3"\n'.replace("\n", end).encode()
 
     changed = with_contacts(file(block), [Contact("乙", "12345", "")])
 
-    assert changed == file('contacts:\n  - title: "乙"\n    phone: "12345"\n')
+    assert changed == file(f"contacts:\n{written}")

@@ -19,6 +19,7 @@ from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import is_name, with_administrator
 from generator._internal.config.site_address import NO_ADDRESS, is_address
+from generator._internal.config.yaml_edit import with_values
 from generator._internal.formats.cells.quoting import typed
 from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import require_recent_git
@@ -32,7 +33,6 @@ from generator._internal.scaffold.create_repository import (
     create_repository,
     create_sample_repository,
     require_empty,
-    with_setting,
 )
 from generator._internal.scaffold.engine_lock import git_requirement, is_pinned, requirement_for
 from generator._internal.scaffold.engine_wheel import wheel_to_carry
@@ -120,7 +120,7 @@ def init(
         create_private_repository(private_folder)
     files = county_files(answers, engine, private_setting)
     if site_url:
-        files[SETTINGS] = with_setting(files[SETTINGS], "site_url", site_url)
+        files[SETTINGS] = with_values(files[SETTINGS], {"site_url": site_url})
     if wheel:
         files[wheel.path] = wheel.content
     if administrator:

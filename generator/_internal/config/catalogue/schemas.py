@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from generator._internal.config.catalogue.answer_rules import load_answers, load_in_force
+from generator._internal.config.catalogue.county_words import NO_WORDS, CountyWords
 from generator._internal.config.catalogue.entitlements import load_entitlement
 from generator._internal.config.catalogue.forbidden_columns import (
     NAMES_AFTER,
@@ -108,12 +109,12 @@ class Catalogue:
         return tuple(self.versions[name][-1] for name in sorted(self.versions))
 
 
-def load_catalogue(root: Path, categories: Mapping[str, str]) -> Catalogue:
-    """Return the items of ``root/schemas``; raises SetupError naming file and key."""
+def load_catalogue(root: Path, categories: Mapping[str, str], words: CountyWords = NO_WORDS) -> Catalogue:
+    """Return the items of ``root/schemas`` with ``words`` added; raises SetupError naming file and key."""
     folder = root / "schemas"
     by_name: dict[str, list[DisclosureItem]] = {}
     for path in sorted(folder.glob("*.yaml")):
-        item = load_item(path, root, categories)
+        item = words.added_to(load_item(path, root, categories))
         by_name.setdefault(item.name, []).append(item)
     register = by_name.pop(REGISTER, None)
     if register is None:

@@ -19,7 +19,7 @@ class Action(StrEnum):
     RECONCILE = "reconcile"  # bring the bank's statements, see the 调节表, and explain its lines
     INQUIRE = "inquire"  # see the flags, ask about them, and note answers
     CLOSE = "close"  # close a flag
-    MANAGE = "manage"  # add villages; invite, reset and close accounts
+    MANAGE = "manage"  # change settings, add villages; invite, reset and close accounts
 
 
 # No role both prepares and approves, and the role that makes accounts does neither. The township keeps

@@ -14,6 +14,7 @@ from generator._internal.builder.build_paths import BuildPaths
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.config.settings import Settings, load_settings
+from generator._internal.config.yaml_edit import with_values
 from generator._internal.desk.accounts.account import AccountRole, AccountState
 from generator._internal.desk.hosting.desk_clones import has_clones
 from generator._internal.desk.hosting.server_link import link_to_server
@@ -33,7 +34,6 @@ from generator._internal.scaffold.create_repository import (
     EngineVersion,
     county_files,
     create_sample_repository,
-    with_setting,
     write_repository_files,
 )
 from generator._internal.scaffold.engine_lock import requirement_for
@@ -140,7 +140,7 @@ def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Cons
     _require_demonstration(county)
     console.say(_("端口换了，正在重新发布演示县的网站……"))
     settings = county / _SETTINGS
-    settings.write_bytes(with_setting(settings.read_bytes(), "site_url", _site_url(port)))
+    settings.write_bytes(with_values(settings.read_bytes(), {"site_url": _site_url(port)}))
     if git_output(county, "status", "--porcelain", _SETTINGS):
         commit_new_files(county, [settings], _("更换演示网站的端口"))
     _run("sync", paths.repository, "--root", county)
@@ -163,8 +163,8 @@ def _make_county(folder: Path, site_url: str) -> None:
     files = county_files(None, EngineVersion(version, requirement_for("", version), ()), "")
     names = [name for name in files if name.startswith(_SAMPLE_LISTS)]
     lists = {f"content/{name.removeprefix(_SAMPLE_LISTS)}": files.pop(name) for name in names}
-    for key, value in (("site_url", site_url), ("private_content", "../county-private/content")):
-        files[_SETTINGS] = with_setting(files[_SETTINGS], key, value)
+    places = {"site_url": site_url, "private_content": "../county-private/content"}
+    files[_SETTINGS] = with_values(files[_SETTINGS], places)
     # The made-up receipts travel as real ones do.
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)

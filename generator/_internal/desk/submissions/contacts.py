@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Sequence
 
 from generator._internal.config.config_reader import decode_text, section_of
-from generator._internal.config.settings import contacts_of
+from generator._internal.config.settings import contacts_of, written_contacts
+from generator._internal.config.yaml_edit import differs_only_in, with_values
 from generator._internal.git.repository import GitRefusedError
 from generator._internal.messages import N_, _
 from generator._internal.model.finding import SetupError
@@ -32,8 +32,6 @@ CONTACTS = DisclosureItem(
     written_checks={},
     is_document=True,
 )
-# The key with the lines of its value, and the comments and empty lines between them.
-_BLOCK = re.compile(r"^contacts:.*\n(?:(?:(?:#.*|[ \t]*)\r?\n)*(?:[ \t]+\S|-(?!--)).*\n)*", re.MULTILINE)
 _HOTLINE = re.compile(r"12[0-9]{3}|9[56][0-9]{3,4}|[48]00[0-9]{7}")
 
 
@@ -58,19 +56,10 @@ def contacts_in(content: bytes | None) -> tuple[Contact, ...] | None:
 
 def with_contacts(content: bytes, offices: Sequence[Contact]) -> bytes:
     """Return a village's file with these offices; every other line stays as it is."""
-    text = content.decode("utf-8", "surrogateescape")
-    end = "\r\n" if "\r\n" in text else "\n"
-    lines = ["contacts:" if offices else "contacts: []"]
-    for office in offices:
-        cells = (("  - title", office.title), ("    phone", office.phone), ("    hours", office.hours))
-        lines += [f"{key}: {json.dumps(cell, ensure_ascii=False)}" for key, cell in cells if cell]
-    block, text = end.join(lines) + end, text if text.endswith("\n") else text + end
-    changed, count = _BLOCK.subn(lambda _match: block, text, count=1)
-    return (changed if count else text + block).encode("utf-8", "surrogateescape")
+    return with_values(content, {"contacts": written_contacts(offices)})
 
 
 def require_only_contacts(before: bytes | None, after: bytes) -> None:
     """Raise GitRefusedError unless ``after`` is a village's file ``before`` with other offices."""
-    offices = contacts_in(after)
-    if before is None or offices is None or with_contacts(before, offices).splitlines() != after.splitlines():
+    if contacts_in(after) is None or not differs_only_in(before, after, ["contacts"]):
         raise GitRefusedError(_("除了电话，村的基本情况不能在这里改，没有收下。请告诉县里。"))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
+from generator._internal.config.catalogue.county_words import FILE as SETTINGS
 from generator._internal.desk.submissions.journal import move_or_refuse, note_files, write_files
 from generator._internal.desk.submissions.record_roots import RecordRoots
 from generator._internal.git.repository import CommitAuthor, GitRefusedError
@@ -15,10 +16,12 @@ from generator._internal.messages import _
 def write_directly(
     record_roots: RecordRoots, files: Mapping[Path, bytes | None], subject: str, author: CommitAuthor
 ) -> None:
-    """Write records or mappings, None deleting one, and commit them where git keeps them."""
+    """Write records, mappings or settings, None deleting one, and commit them where git keeps them."""
     real = {record_roots.real(path): content for path, content in files.items()}
     for path in real:
-        is_foreign = all(is_outside(path, base) for base in record_roots.content_roots())
+        is_foreign = path != record_roots.root / SETTINGS and all(
+            is_outside(path, base) for base in record_roots.content_roots()
+        )
         if path.is_symlink() or (is_foreign and not record_roots.is_mapping(path)):
             raise GitRefusedError(_("{path} 不在本县的文件夹里").format(path=path.name))
     loose = {path: content for path, content in real.items() if record_roots.of(path).repository is None}

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime
 
+from generator._internal.config.catalogue.county_words import FILE as SETTINGS
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.desk.submissions.journal import move_or_refuse
 from generator._internal.desk.submissions.record_roots import RecordRoots
@@ -44,11 +45,11 @@ def note_causes(state: PublisherState, dropped: Sequence[CommitMessage], cause: 
 
 
 def is_administrative(repository: Repository, commit: CommitMessage) -> bool:
-    """Return whether a commit only lists or retires reviewers or adds a village, which nobody signs."""
+    """Return whether a commit only changes settings or reviewers or adds a village, which nobody signs."""
     before = repository.changes(commit.commit, commit.parents[0])
     if {name.rpartition("/")[2] for name in before} == _FIRST_FILES:
         return all(blob is None for blob in before.values())
-    return bool(before) and all(name.endswith((PEOPLE, SIGNERS)) for name in before)
+    return bool(before) and all(name.endswith((PEOPLE, SIGNERS, SETTINGS)) for name in before)
 
 
 def with_kept(repository: Repository, base: str, commits: Sequence[CommitMessage]) -> tuple[str, int]:

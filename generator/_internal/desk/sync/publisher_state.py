@@ -70,6 +70,6 @@ class PublisherState:
         if not self.lost_on or today - date.fromisoformat(self.lost_on) > timedelta(days=_DAYS_TOLD):
             return ""
         text = _(
-            "{day} 有登记（张贴日期、银行对账、新增村或审核人变动）没有存上。请核对当天办的事，缺的再办一次。"
+            "{day} 有登记（张贴日期、银行对账、设置、新增村或审核人变动）没有存上。请核对，缺的再办一次。"
         )
         return text.format(day=self.lost_on)

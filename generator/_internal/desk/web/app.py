@@ -48,6 +48,7 @@ from generator._internal.desk.web.routes.sheet_routes import sheet
 from generator._internal.desk.web.routes.submit_routes import submit
 from generator._internal.desk.web.rows.contact_routes import contacts
 from generator._internal.desk.web.rows.row_routes import rows
+from generator._internal.desk.web.settings.settings_routes import settings
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
@@ -92,6 +93,7 @@ def create_app(context: AppContext) -> Flask:
         app.register_blueprint(account)
         app.register_blueprint(bank)
         app.register_blueprint(administration)
+        app.register_blueprint(settings)
     CSRFProtect(app)
     app.after_request(_add_security_headers)
     app.context_processor(_template_globals)

@@ -675,8 +675,9 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-scheme-withheld": Wording(
         N_("「{name}」只公开合计，不显示姓名：县里还没有确认这个名称不透露病情或家境"),
-        N_("可以显示姓名的，请县管理员在 {schema} 的 schemes 里加一行「代号: {name}」，名单不用重交"),
+        N_("可以显示姓名的，请县管理员把它加进 county.yaml 的 subsidies，名单不用重交"),
         "warning",
+        at_desk=N_("可以显示姓名的，请县管理员在「设置」的「补贴」里添上它，名单不用重交"),
         example="名单.csv | name=透析补助 | schema=schemas/subsidy.yaml",
     ),
     "sheet-words-unknown": Wording(

@@ -221,7 +221,9 @@ RECORDS: dict[str, Wording] = {
         N_("「{names}」不上网站，其余照常公开"),
         N_("请县里改 schemas/ 里的这一项：要公开，添进 fields；不想再提醒，写进 unshown"),
         "warning",
-        at_desk=N_("要公开它，或不想再提醒，请告诉县管理员"),
+        at_desk=N_(
+            "不想再提醒，请县管理员在「设置」的「类别用词」里添上这一列；要公开它，请找县里的技术人员"
+        ),
         example="finance/2026-02.csv 第 1 行「部门」 | names=部门",
     ),
     "header-personal": Wording(

@@ -11,9 +11,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from generator._internal.config.desk_settings import DESK_KEYS
 from generator._internal.config.people import EVERYWHERE, People, Person, folders_without_permission
 from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.permissions import Permissions, evidence_owner, load_rules
+from generator._internal.config.yaml_edit import differs_only_in
 from generator._internal.git.git_log import Commit, list_commits
 from generator._internal.git.purge.purge_record import PurgeRecord, is_named, read_purge_record, verify_record
 from generator._internal.git.queries import reaches
@@ -46,7 +48,7 @@ def check_push(
 
     With an empty ``user`` only signatures are checked. ``prefix`` is the county's folder in the repository,
     with a trailing slash. A change that ``is_proposed`` awaits review and needs no second signature yet. The
-    server's own desk (``is_desk``) may change all records and the reviewers, and no other setting. People and
+    server's own desk (``is_desk``) may change all records, the reviewers and its own settings. People and
     settings are read from the trusted commit ``old``; later versions count only where a keeper changed them,
     or a reviewer was admitted. A proposal may be behind ``old``: its changes count from their merge base.
     Raises SetupError if git fails or a list cannot be read.
@@ -93,6 +95,8 @@ def check_push(
     allowed = {name for path in purges for name in (path, f"{path}.sig")} if base != before else set()
     if is_desk or (user and is_listed):
         lists = permitted_lists(repository, commits, (base, tip), prefix, is_desk=is_desk)
+        if is_desk and _keeps_to_desk_settings(repository, commits, (base, tip), prefix + _COUNTY):
+            allowed.add(prefix + _COUNTY)
         rights = replace(permissions, people=_desk_as(user)) if is_desk else permissions
         findings += _forbidden_changes(repository, commits, (base, tip), rights, user, allowed | lists)
     if permissions.needs_signed_commits:
@@ -119,6 +123,23 @@ def forbidden_evidence(repo_root: Path, user: str, paths: Sequence[str]) -> list
         return []
     scopes = [scope for person in permissions.people.named(user) for scope in person.places]
     return [p for p in paths if (owner := evidence_owner(p)) and folders_without_permission(scopes, (owner,))]
+
+
+def _keeps_to_desk_settings(
+    repository: Repository, commits: Sequence[Commit], span: tuple[str, str], path: str
+) -> bool:
+    """Return whether each commit, and all together, change only those settings that the desk's form has."""
+    steps = [
+        (c.parents[0], c.id)
+        for c in commits
+        if len(c.parents) == 1 and any(path in (one.path, one.former) for one in c.changes)
+    ]
+    for step in (*steps, span) if steps else ():
+        before, after = repository.read([f"{commit}:{path}" for commit in step])
+        blob = repository.changes(*step).get(path)
+        if (blob and not blob.is_plain) or not differs_only_in(before, after, DESK_KEYS):
+            return False
+    return bool(steps)
 
 
 def _desk_as(user: str) -> People:

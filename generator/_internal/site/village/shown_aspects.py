@@ -26,6 +26,7 @@ from generator._internal.messages.languages import SOURCE
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import Field
 from generator._internal.model.resource import Publication, Resource
+from generator._internal.model.schemes import slug_of
 from generator._internal.model.shown_records import (
     NIL,
     VILLAGE,
@@ -99,7 +100,7 @@ class ShownAspects:
         languages = settings.languages or (SOURCE,)
         rules = (settings.profile, sorted(settings.thresholds.items()), settings.suggested_days)
         return aspects_text(
-            setup=aspect_digest(self._appearance.setup, rules),
+            setup=aspect_digest(self._appearance.setup, rules, *filter(None, settings.words)),
             village=village_aspect(village),
             settings=aspect_digest(county, asking, phones, categories, languages),
             look=self._appearance.frame,
@@ -143,7 +144,10 @@ class ShownAspects:
                 article.citation
                 for article in legal_basis_of(item, kind, village_data.config, resource.period.end)
             ]
-            titles = (item.title, item.schemes.get(resource.slug, ""), item.layout, item.category)
+            # To list the name that a slug spells anyway changes no page.
+            name = item.schemes.get(resource.slug, "")
+            scheme = "" if name and slug_of(name, {}) == resource.slug else name
+            titles = (item.title, scheme, item.layout, item.category)
             # A ledger's page states its numbers of entries in place of the question.
             question = "" if resource.path in village_data.summaries else item.question
             names = (item.names_during, item.names_after) if item.is_private else ()

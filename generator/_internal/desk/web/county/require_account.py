@@ -74,7 +74,8 @@ def _ask_to_sign_in() -> AnyResponse:
 
 def _held_form() -> str:
     """Return a typed form as JSON, to be sent again after signing in; "" for any other request."""
-    if requested_action() not in _HELD_ACTIONS or (request.content_length or 0) > _LARGEST_FORM // 4:
+    is_typed = requested_action() in _HELD_ACTIONS or request.blueprint == "settings"
+    if not is_typed or (request.content_length or 0) > _LARGEST_FORM // 4:
         return ""
     request.max_content_length = _LARGEST_FORM
     try:

@@ -129,6 +129,8 @@ ROUTE_ACTIONS = {
     "administration.change": Action.MANAGE,
     "administration.village_form": Action.MANAGE,
     "administration.add_village": Action.MANAGE,
+    "settings.show": Action.MANAGE,
+    "settings.change": Action.MANAGE,
 }
 
 

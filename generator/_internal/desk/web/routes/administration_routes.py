@@ -80,6 +80,7 @@ def add_village() -> AnyResponse:
         page = village_form(_("没有新增：{problem}。").format(problem=problem))
         return Response(page, 422, mimetype="text/html")
     flash(_("已新增{name}。请邀请它的报账员和村务监督委员会。").format(name=added[0].name))
+    flash(_("它的网页和二维码随后就有。要用区划代码作网址，请技术人员更新一次网站的配置。"))
     return redirect(
         url_for("administration.show", role=AccountRole.CLERK, place=f"{township}/{added[0].slug}")
     )

@@ -1,0 +1,1 @@
+"""The county's settings in the browser, for the administrator."""

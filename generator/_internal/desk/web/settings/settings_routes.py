@@ -1,0 +1,111 @@
+"""Routes by which the administrator changes the county's settings: form, preview, commit."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.exceptions import NotFound
+from werkzeug.wrappers import Response as AnyResponse
+
+from generator._internal.config.catalogue.county_words import FILE
+from generator._internal.config.county_config import load_config, used_thresholds
+from generator._internal.config.desk_settings import PAGES
+from generator._internal.config.yaml_edit import values_in, with_values
+from generator._internal.desk.web.app_context import current_context
+from generator._internal.desk.web.background import start_warm_up
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.settings.settings_form import Entry, categories_of, read_entry
+from generator._internal.desk.web.settings.table_effects import find_effects, refuse_personal_data
+from generator._internal.git.repository import GitRefusedError
+from generator._internal.messages import _
+from generator._internal.model.finding import SetupError
+
+settings = Blueprint("settings", __name__)
+
+
+@settings.get("/settings")
+@settings.get("/settings/<page>")
+def show(page: str = "county") -> Response:
+    """Return one page of the settings."""
+    return _page("settings.html.j2", page, _read(page)[1])
+
+
+@settings.post("/settings/<page>")
+def change(page: str) -> AnyResponse:
+    """Check a form, and preview or commit it; a refused one comes back filled in."""
+    context, act = current_context(), request.form.get("act")
+    before, entries = _read(page)
+    changed = [entry for entry in entries if entry.rows != entry.stored]
+    if act == "edit" or any(entry.is_overtaken for entry in changed):
+        return _page("settings.html.j2", page, entries)
+    if not changed:
+        flash(_("和现在的设置一样，不用保存。"))
+        return redirect(url_for(".show", page=page))
+    for entry in changed:
+        try:
+            entry.validate()
+        except (BadFormError, GitRefusedError) as problem:
+            return _page("settings.html.j2", page, entries, str(problem), wrong=entry)
+    try:
+        after = with_values(before, {entry.setting.key: entry.value for entry in changed})
+        snapshot = context.whole_county()
+        config = load_config(context.root, needs_private=True, proposed=after)
+        refuse_personal_data(snapshot, config, after, context.day(snapshot))
+        effects = find_effects(snapshot, config, context.day(snapshot))
+        if act != "save":
+            return _page("settings_preview.html.j2", page, entries, changed=changed, effects=effects)
+        _commit(before, after, changed)
+    except SetupError as error:
+        wrong = next((entry for entry in entries if error.key.startswith(entry.setting.key)), None)
+        said = _("必须填写") if wrong and not wrong.rows else error.problem
+        said = _("{where}：{problem}").format(where=_(wrong.setting.label), problem=said) if wrong else said
+        return _page("settings.html.j2", page, entries, said, wrong=wrong)
+    except (BadFormError, GitRefusedError) as problem:
+        return _page("settings.html.j2", page, _read(page)[1], str(problem))
+    flash(_("设置已保存，网站随后更新。"))
+    return redirect(url_for(".show", page=page))
+
+
+def _read(page: str) -> tuple[bytes, list[Entry]]:
+    """Return the file, and the page's settings with what the request changes of them."""
+    if page not in PAGES:
+        raise NotFound
+    config = current_context().whole_county().config
+    content = (config.root / FILE).read_bytes()
+    values, used = values_in(content), [f"thresholds.{name}" for name in used_thresholds(config.catalogue)]
+    offered = (one for one in PAGES[page] if page != "thresholds" or one.key in used)
+    return content, [read_entry(setting, values, request.form) for setting in offered]
+
+
+def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
+    context = current_context()
+
+    def files() -> dict[Path, bytes]:
+        # The check may take long, so it ran outside the lock.
+        if (context.root / FILE).read_bytes() != before:
+            raise BadFormError(_("别人也正在保存设置，您填的都还在，请再办一次"))
+        return {context.root / FILE: after}
+
+    subject = _("改设置：{names}").format(names="；".join(_(entry.setting.label) for entry in changed))
+    context.office.write_evidence(files, context.role_in({}), context.clock(), subject)
+    if context.counties.is_watched:
+        start_warm_up(context)
+
+
+def _page(template: str, page: str, entries: Sequence[Entry], problem: str = "", **more: object) -> Response:
+    config = current_context().whole_county().config
+    items = config.catalogue.latest()
+    html = render_template(
+        template,
+        page=page,
+        entries=entries,
+        problem=problem.rstrip("。"),
+        item_groups=config.item_groups(items),
+        item_titles={item.name: item.title for item in items},
+        categories=categories_of(config),
+        subsidies=[name for item in items if item.open_schemes for name in item.schemes.values()],
+        **more,
+    )
+    return Response(html, 409 if any(entry.is_overtaken for entry in entries) else 422 if problem else 200)

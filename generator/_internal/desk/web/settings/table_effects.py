@@ -1,0 +1,122 @@
+"""Finds what new settings do to the county's tables, by checking them under the old ones and the new."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from datetime import date
+from typing import Literal, NamedTuple
+
+from generator._internal.checks.check_village import check_tables
+from generator._internal.config.catalogue.county_words import FILE, CountyWords
+from generator._internal.config.county_config import CountyConfig
+from generator._internal.desk.web.county_cache import CountySnapshot
+from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.messages import N_, _
+from generator._internal.model.resource import Resource
+from generator._internal.model.schemes import slug_of
+from generator._internal.privacy.allowlist import load_allowances
+from generator._internal.privacy.detectors.detect_personal_data import office_lines
+from generator._internal.privacy.extractors.extract import read_file
+from generator._internal.privacy.scan.leak_scanner import LeakScanner
+from generator._internal.records.csv_file import decode_csv
+from generator._internal.records.find_files import list_files, office_phones
+from generator._internal.records.package_reader import PackageReader
+from generator._internal.records.source_file import SourceFile
+from generator._internal.site.village.period.table_warnings import public_warnings
+
+# A threshold concerns every village but only ever reminds, so a few of them tell enough.
+_SAMPLE = 20
+Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
+_REFUSALS: dict[Effect, str] = {
+    "unlisted": N_("这种补贴已经有 {count} 份名单（如{title}），不能删去或改名"),
+    "offline": N_("这样改，已有的 {count} 张表（如{title}）就通不过检查，不能照常公开"),
+}
+
+
+class Effects(NamedTuple):
+    """The titles of the ``tables`` by effect; ``sample`` counts the villages tried, if not all were."""
+
+    tables: dict[Effect, list[str]]
+    sample: int
+
+
+def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: bytes, day: date) -> None:
+    """Raise BadFormError for a personal number in the settings, or one in a record that they excused."""
+    before, after = (office_lines(office_phones(one, snapshot.county)) for one in (snapshot.config, new))
+    allowlist, endings = load_allowances(new.root), {phone[-4:] for phone in before - after}
+
+    def leaks(name: str, text: bytes, offices: frozenset[str]) -> int:
+        found = LeakScanner(offices).scan(name, read_file(name, text), is_content=name != FILE)
+        return sum(leak.is_error for leak in allowlist.keep(found, day))
+
+    if leaks(FILE, content, after):
+        raise BadFormError(_("里面像是有个人的电话或证件号，会永远留在历史里，请换成单位的"))
+    for village in snapshot.county.villages if endings else ():
+        for file in list_files(village, new).all_files:
+            name, text = file.display_path, b"" if file.is_private else _content_with(file, endings)
+            if text and leaks(name, text, after) > leaks(name, text, before):
+                problem = _("{village}已有的表里写着原来的号码，删去它，那张表就不能照常公开")
+                raise BadFormError(problem.format(village=village.name))
+
+
+def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Effects:
+    """Return what the settings ``new`` do to the tables; raises BadFormError if they do harm."""
+    old, villages = snapshot.config, snapshot.county.villages
+    has_limits = old.settings.thresholds != new.settings.thresholds
+    tried = villages[:: len(villages) // _SAMPLE + 1] if has_limits else villages
+    readers, tables = [(PackageReader(config), config) for config in (old, new)], defaultdict(list)
+    for village in tried if has_limits or old.settings.words != new.settings.words else ():
+        listing = list_files(village, old)
+        if has_limits or _is_concerned(listing.all_files, old.settings.words, new.settings.words):
+            before, after = (check_tables(one.read_package(village, listing), by, day) for one, by in readers)
+            by_path = {resource.path: resource for resource in after.resources}
+            for resource in before.resources:
+                for effect in _effects(resource, by_path.get(resource.path)):
+                    tables[effect].append(village.name + resource.title)
+    for effect, refusal in _REFUSALS.items():
+        if titles := tables.get(effect):
+            raise BadFormError(_(refusal).format(count=len(titles), title=titles[0]))
+    return Effects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
+
+
+def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:
+    """Return whether a file has a changed word in its name or its text, and so may read differently."""
+    slugs = [slug_of(name, {}) for name in {*old.subsidies} ^ {*new.subsidies}]
+    keywords = (word for _side, word, _category in {*old.keywords} ^ {*new.keywords})
+    words = set(map(_letters, (*keywords, *({*old.unshown} ^ {*new.unshown}))))
+    return any(any(slug in file.stem for slug in slugs) or _content_with(file, words) for file in files)
+
+
+def _letters(text: str) -> str:
+    return re.sub(r"[\W_]+", "", unicodedata.normalize("NFKC", text).lower())
+
+
+def _content_with(file: SourceFile, words: Collection[str]) -> bytes:
+    """Return a record's bytes if it has one of ``words``, however spaced."""
+    if not (words and file.is_record and isinstance(content := file.read(), bytes)):
+        return b""
+    text = _letters(str(decode_csv(content, "")))
+    return content if any(word in text for word in words) else b""
+
+
+def _effects(old: Resource, new: Resource | None) -> Iterator[Effect]:
+    if new is None or new.is_held_back > old.is_held_back:
+        yield "offline"
+    elif _is_listed(old) > _is_listed(new):
+        yield "unlisted"
+    elif old.is_held_back > new.is_held_back:
+        yield "online"
+    elif old.item.withholds(old.slug) > new.item.withholds(new.slug) and not old.is_forgotten:
+        yield "named"
+    elif old.table.values != new.table.values:
+        yield "reread"
+    elif public_warnings(old) != public_warnings(new):
+        yield "reminded"
+
+
+def _is_listed(resource: Resource) -> bool:
+    item = resource.item
+    return slug_of(item.scheme_named(resource.slug), item.schemes) in item.schemes
