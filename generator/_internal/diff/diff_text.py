@@ -18,7 +18,7 @@ from generator._internal.diff.diff_phrases import (
 )
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import AmountChange
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -34,7 +34,9 @@ def file_heading(file: FileDiff) -> str:
     """Return a file's heading: its path, its title and its status."""
     status = file_status(file)
     title = file.title if file.title != file.subject.path else ""
-    return " ".join(part for part in (file.subject.path, title, f"（{status}）" if status else "") if part)
+    return join_texts(
+        " ", filter(None, (file.subject.path, title, status and _("（{file}）").format(file=status)))
+    )
 
 
 def file_status(file: FileDiff) -> str:

@@ -15,7 +15,7 @@ from generator._internal.git.parse_raw_log import read_changes
 from generator._internal.git.queries import commit_of
 from generator._internal.git.ref_stamp import loose_ref
 from generator._internal.git.run_git import git_output, git_text, has_git, run_git, try_git
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.locked_keys import DamagedKeyError, UnlockedKey
@@ -34,7 +34,7 @@ _TRIES, _PAUSE = 15, 0.1
 _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
 
 
-class GitRefusedError(Exception):
+class GitRefusedError(WordedError):
     """An operation was refused; ``message`` says why in words for anybody, where there are such.
 
     ``detail`` says it for whoever runs the machine, and is then the error's text. The county's desk logs it.

@@ -192,8 +192,8 @@ class LazyMessage(LazyText):
         return FormattedMessage(self, facts, str.format(self, *places, **facts))
 
     def format_map(self, facts: Any, /) -> FormattedMessage:
-        """Return the same for a mapping."""
-        return FormattedMessage(self, facts, str.format_map(self, facts))
+        """Return the same for a mapping, which may make up the values that it lacks."""
+        return self.format(**{name: facts[name] for name in _placeholders(self)})
 
     def join(self, parts: Iterable[str]) -> str:
         """Return the joined text, which keeps this separator and ``parts``."""
@@ -217,9 +217,7 @@ class FormattedMessage(LazyText):
 
     def __reduce__(self) -> tuple[object, ...]:
         """Pickle only the facts that the text shows: another may be personal, and a cache keeps this."""
-        shown = {field[1] for field in Formatter().parse(self.message)}.union(
-            EXTRA_FACTS.get(self.message, ())
-        )
+        shown = {*_placeholders(self.message), *EXTRA_FACTS.get(self.message, ())}
         facts = {
             name: fact if isinstance(fact, LazyText | int | float | Decimal) else str(fact)
             for name, fact in self.facts.items()
@@ -252,6 +250,11 @@ class WordedError(Exception):
 
     def __str__(self) -> str:
         return self.args[0] if self.args and isinstance(self.args[0], LazyText) else super().__str__()
+
+
+@lru_cache(maxsize=1_024)
+def _placeholders(message: str) -> tuple[str, ...]:
+    return tuple(name for _text, name, _form, _conversion in Formatter().parse(message) if name)
 
 
 def join_texts(mark: str, parts: Iterable[str]) -> str:

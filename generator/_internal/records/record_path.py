@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.permissions import BANK_MARKS
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.period import Period, read_stem
@@ -81,7 +81,9 @@ class RecordPath:
 def record_title(item: DisclosureItem, stem: str) -> str:
     """Return what a record is called within its village: 2026年5月 财务收支."""
     period, slug = read_stem(stem)
-    return f"{period.title} {item.scheme_named(slug) or item.title}"
+    return _("{period} {what}").format(
+        period=period.title, what=translate_term(item.scheme_named(slug) or item.title)
+    )
 
 
 def numbered_subject(item: DisclosureItem, slug: str) -> str:

@@ -37,7 +37,7 @@ def markdown_report(findings: Findings, title: str, summary: str) -> str:
             entry += ["", f"### {quoted(file)}", ""]
         where = quoted(where_of(finding))
         word = f"**{severity_word(finding)}**"
-        text = quoted(f"{finding.message}。{finding.hint}")
+        text = quoted(finding.message + _("。") + finding.hint)
         entry.append(f"- {word} {where} {text} `{finding.code}`")
         length += sum(len(line) + 1 for line in entry)
         if length > _MOST_IN_MARKDOWN:
@@ -66,7 +66,7 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
         seen[identity] += 1
         issues.append(
             {
-                "description": printable_text(f"{finding.message}。{finding.hint}"),
+                "description": printable_text(finding.message + _("。") + finding.hint),
                 "check_name": finding.code,
                 "fingerprint": digest,
                 "severity": _GITLAB_SEVERITIES[finding.severity],

@@ -31,5 +31,5 @@ def html_report(findings: Collection[Finding], title: str, summary: str) -> str:
 
 
 def printable_text(text: str) -> str:
-    """Return text that XML and every viewer can hold."""
-    return _UNPRINTABLE.sub("\ufffd", text)
+    """Return text that XML and every viewer can hold; ``format`` words it for a report's reader."""
+    return _UNPRINTABLE.sub("\ufffd", format(text))

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from generator._internal.messages import _
+from generator._internal.messages.translate import LazyText
 
 if TYPE_CHECKING:
     import jinja2
@@ -31,6 +32,7 @@ def _environment(folder: Path) -> jinja2.Environment:
         loader=jinja2.FileSystemLoader(folder),
         undefined=jinja2.StrictUndefined,
         autoescape=jinja2.select_autoescape(["html.j2"]),
+        finalize=lambda value: format(value) if isinstance(value, LazyText) else value,
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=True,

@@ -211,7 +211,8 @@ def sheets_text(village: str, sheets: Iterable[Sheet], hidden: str = "matched") 
     for sheet in sheets:
         yield from (f"{_('银行存款余额调节表')}  {village} {sheet.title}", sheet.basis)
         for label, figure in (row[at : at + 2] for at in (0, 2) for row in sheet.rows if row[at]):
-            yield f"  {label}{'　' * (12 - len(label))}{figure:>16}"
+            padding = " " * (48 - len(label)) if label.isascii() else "　" * (12 - len(label))
+            yield f"  {label}{padding}{figure:>16}"
         for _kind, title, rows in (table for table in sheet.tables if table[0] != hidden):
             yield title
             for row in rows:

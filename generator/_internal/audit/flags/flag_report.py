@@ -166,7 +166,7 @@ class FlagReport:
             if offices
             else _("看了 {villages} 个村和社区，列出疑点 {count} 个")
         ).format(villages=villages, offices=offices, count=states.total())
-        yield f"{summary}{counts and '：'}{counts}\n"
+        yield f"{summary}{counts and _('：')}{counts}\n"
         yield from (f"{note}\n" for note in self._unlisted())
         if gone := sum(not one.is_closed for _slug, one in self.found.gone):
             said = _("另有 {count} 个问过、现在不再出现、还没有办结；审计网站把它们也算作没办结的。")
@@ -215,7 +215,7 @@ class FlagReport:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
                 lines = (names[slug] + _("：") + gone.sentence, gone.as_asked, *steps)
-                yield without_unseen("\n  ".join(filter(None, lines)))
+                yield without_unseen(join_texts("\n  ", filter(None, lines)))
         yield from self.warnings()
         yield from self._gaps()
         yield from self._spot_check()
@@ -254,7 +254,7 @@ class FlagReport:
             len(found.villages) == 1
             and (check := found.unseen(next(iter(found.villages))).spot_check).largest
         ):
-            yield without_unseen("\n  ".join((check.sentence, *check.largest)))
+            yield without_unseen(join_texts("\n  ", (check.sentence, *check.largest)))
 
     def _gaps(self) -> Iterator[str]:
         """Yield a line for each village with gaps, largest first; of a single village, each gap."""
@@ -300,7 +300,7 @@ def _step_dict(step: Step, *, is_old: bool) -> StepDict:
 
 def _step_line(step: StepDict) -> str:
     words = " ".join(filter(None, (step["day"], step["by"], step["step"])))
-    return f"{words}{_('（改动以前的）') if step['old'] else ''}{step['text'] and '：'}{step['text']}"
+    return f"{words}{_('（改动以前的）') if step['old'] else ''}{step['text'] and _('：')}{step['text']}"
 
 
 def _place(row: RowDict) -> str:

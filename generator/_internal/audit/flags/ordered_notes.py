@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from generator._internal.checks.figures import money
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.flag import Flag, NotCompared
 
 
@@ -17,7 +17,7 @@ def ordered_notes(notes: Sequence[NotCompared]) -> dict[str, list[str]]:
         sentence = form.format(amount=note.amount and money(note.amount), reason=note.reason)
         found.setdefault(sentence, {})[note.name] = None
     if lacking := dict.fromkeys(one.lacks for one in notes if one.lacks):
-        found[said_of_lacking(_("、").join(lacking))] = {}
+        found[said_of_lacking(join_texts("、", (translate_term(_(str(one))) for one in lacking)))] = {}
     return {sentence: list(names) for sentence, names in found.items()}
 
 

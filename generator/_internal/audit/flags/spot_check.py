@@ -13,7 +13,7 @@ from generator._internal.checks.books.links import links_of, matter_of
 from generator._internal.checks.books.rows import LedgerEntry
 from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.flag import Flag, FlaggedRow
 
 _MOST_NAMED = 20
@@ -59,4 +59,4 @@ def _described(alike: list[LedgerEntry], row: FlaggedRow) -> str:
     """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
     entry = alike[0]
     more = _("（金额相同、摘要相近的共 {count} 笔）").format(count=len(alike)) if alike[1:] else ""
-    return " ".join((title_with_amount(entry.row, entry.amount), *row.lead.split())) + more
+    return join_texts(" ", (title_with_amount(entry.row, entry.amount), *row.lead.split())) + more

@@ -41,7 +41,7 @@ from generator._internal.config.county_config import load_config, mask_digits
 from generator._internal.config.permissions import BANK_MARKS
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user, in_user_language, join_texts
 from generator._internal.privacy.scan.private_folders import require_private_root
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.package_reader import PackageReader
@@ -81,7 +81,7 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
                 read=_("、").join(f"{heading}={name}" for heading, name in error.columns.items()),
                 names=_("、").join(COLUMN_NAMES),
             )
-        warn(_("没有改动：{problem}。").format(problem=str(error).rstrip("。")) + advice)
+        warn(_("没有改动：{problem}。").format(problem=for_user(str(error)).rstrip("。. ")) + advice)
         raise SystemExit(1) from None
 
 
@@ -97,7 +97,8 @@ def _apply(books: Books, change: BankChange) -> None:
     before = {(mark.month, mark.entity) for mark in standing_marks(books)}
     books.package = replace(books.package, marks=marks)
     now = list(standing_marks(books))
-    say("\n".join(sheets_text(books.village.name, sheets_of(change.concerned, now))))
+    with in_user_language():
+        say(join_texts("\n", sheets_text(books.village.name, sheets_of(change.concerned, now))))
     for month, entity in sorted(before - {(mark.month, mark.entity) for mark in now}):
         say(_("{month} {entity}不再记为已与银行对账。").format(month=month, entity=entity))
     for path in change.files:
@@ -160,13 +161,11 @@ def show(
         wanted = [
             r for r in reconciliations(books) if span is None or span.start <= r.month.start <= span.end
         ]
-        sheets, name = sheets_of(_required(wanted, books), standing_marks(books)), books.village.name
-    write_report(
-        sheets_html(name, sheets)
-        if form == "html"
-        else "\n".join(sheets_text(name, sheets, "" if span else "matched")),
-        output,
-    )
+        results, marks, name = _required(wanted, books), list(standing_marks(books)), books.village.name
+    with in_user_language():
+        sheets = sheets_of(results, marks)
+        lines = sheets_text(name, sheets, "" if span else "matched")
+        write_report(sheets_html(name, sheets) if form == "html" else join_texts("\n", lines), output)
     raise SystemExit(int(not all(sheet.agrees for sheet in sheets)))
 
 

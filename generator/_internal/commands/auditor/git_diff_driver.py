@@ -14,7 +14,7 @@ from generator._internal.diff.file_diff import compare_versions, wrong_total
 from generator._internal.diff.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.git.run_git import git_output
-from generator._internal.messages import _
+from generator._internal.messages import _, in_user_language
 from generator._internal.records.find_files import walk_county
 from generator._internal.records.record_path import parse_record_path
 
@@ -45,10 +45,10 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     title = (villages.get(subject.village, "") + " " + subject.title).strip()
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)
-    say(file_heading(file))
-    lines = list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]
-    for line in lines:
-        say(f"  {line}")
+    with in_user_language():
+        say(file_heading(file))
+        for line in list(file_lines(file)) or [_("只是写法不同（编码、换行、引号、行列顺序），记录一样")]:
+            say(f"  {line}")
     if changes.refusal is not None:
         for line in difflib.unified_diff(list(_lines(old)), list(_lines(new)), lineterm="", n=1):
             say(line)

@@ -189,12 +189,9 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
     series: dict[str, list[ImportedTable]] = {}
     for table in sorted(tables, key=lambda table: (table.draft.village.folder, table.draft.item.name)):
         village = table.draft.village
-        series.setdefault(
-            village.name
-            + _("（{place}）").format(place=village.slug)
-            + translate_term(table.draft.item.title),
-            [],
-        ).append(table)
+        place = _("{place}（{words}）").format(place=village.name, words=village.slug)
+        title = _("{first}{second}").format(first=place, second=translate_term(table.draft.item.title))
+        series.setdefault(title, []).append(table)
     return series
 
 

@@ -54,7 +54,7 @@ from generator._internal.importer.prove.verdict import GivenFigure
 from generator._internal.importer.recognise.identity.scheme_names import typed_slug
 from generator._internal.importer.recognise.identity.table_identity import GivenIdentity
 from generator._internal.importer.reports.import_report import report_facts, report_findings, report_lines
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.model.finding import Finding
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.programs.server_user import require_owner
@@ -293,7 +293,8 @@ def _import_folders(
 def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
     json_report = report_facts(report) if form == "json" else {}
-    lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
+    with in_user_language():
+        lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
     return _rendered(json_report, report_findings(report), lines, form)
 
 
@@ -303,10 +304,11 @@ def _rendered(
     if form == "json":
         return json.dumps(json_report, ensure_ascii=False, indent=1) + "\n"
     if form == "text":
-        return "".join(f"{line}\n" for line in lines)
+        return "".join(f"{for_user(line)}\n" for line in lines)
     from generator._internal.reports.report_formats import REPORTS
 
-    return REPORTS[form](findings, _("导入表格"), lines[-1])
+    with in_user_language():
+        return REPORTS[form](findings, _("导入表格"), lines[-1])
 
 
 def _given_identity(

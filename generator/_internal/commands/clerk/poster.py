@@ -68,7 +68,7 @@ def poster(
     if posters.leaks:
         warn(_("含有不该公开的个人信息，没有印；请先改好："))
         for finding in posters.leaks:
-            warn(f"  {line_with_file(finding)}")
+            warn("  " + line_with_file(finding))
         raise SystemExit(1)
     item_names = {name for item in posters.village_data.shown_items() for name in (item.name, item.title)}
     for name in items:

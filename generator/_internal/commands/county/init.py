@@ -69,6 +69,7 @@ from generator._internal.system.verbose import log_step
     envvar="CUNWU_ENGINE",
 )
 @click.option("--sample", is_flag=True, help=N_("建一个演示用的县：数据全部是虚构的"))
+@click.option("--english", "has_english", is_flag=True, help=N_("网站另出英文版，在 /en/ 下面"))
 @villages_option
 @click.option(
     "--administrator",
@@ -92,6 +93,7 @@ def init(
     village_list: Path | None = None,
     administrator: str = "",
     site_url: str = "",
+    has_english: bool = False,
 ) -> None:
     """Create a repository in DIR and print the next steps."""
     require_empty(folder)
@@ -121,6 +123,8 @@ def init(
     files = county_files(answers, engine, private_setting)
     if site_url:
         files[SETTINGS] = with_values(files[SETTINGS], {"site_url": site_url})
+    if has_english:
+        files[SETTINGS] = with_values(files[SETTINGS], {"languages": ["zh-Hans", "en"]})
     if wheel:
         files[wheel.path] = wheel.content
     if administrator:

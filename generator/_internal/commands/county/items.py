@@ -15,7 +15,7 @@ import click
 from generator._internal.commands.common_options import root_option
 from generator._internal.commands.terminal import say
 from generator._internal.config.county_config import CountyConfig, load_config
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.item import DisclosureItem
 
 
@@ -31,11 +31,16 @@ def items(root: Path, form: str) -> None:
         say(json.dumps(entries, ensure_ascii=False, indent=1))
         return
     for entry in entries:
-        rows = "、".join(map(str, entry["institutions"]))
+        rows = _("、").join(map(str, entry["institutions"]))
         extra = _("，服务第 {rows} 项制度").format(rows=rows) if rows else ""
         if entry["name"] == config.catalogue.register.name:
             extra += _("；登记簿，不计入项数")
-        say(f"{entry['name']}  {entry['title']}（{entry['category']}，{entry['cadence']}{extra}）")
+        words = entry["category"] + _("，") + entry["cadence"] + extra
+        say(
+            entry["name"]
+            + "  "
+            + _("{place}（{words}）").format(place=translate_term(entry["title"]), words=words)
+        )
     say(_("共 {count} 项").format(count=len(config.catalogue.latest())))
 
 

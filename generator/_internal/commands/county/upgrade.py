@@ -124,11 +124,11 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     if records.doubts:
         yield _("这些表照原样公开，网页上会注明有疑问的行，请村里核对：")
     for doubt in records.doubts:
-        yield f"  {line_with_file(masked(doubt))}"
+        yield "  " + line_with_file(masked(doubt))
     if records.errors:
         yield _("公开日志里的这些记录通不过新程序的检查，改好以前不能公开：")
     for error in records.errors:
-        yield f"  {line_with_file(masked(error))}"
+        yield "  " + line_with_file(masked(error))
 
 
 def _clear_derived_cells(folder: Path, *, applies: bool) -> None:

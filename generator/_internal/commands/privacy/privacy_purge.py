@@ -28,7 +28,7 @@ from generator._internal.git.purge.purge_record import list_records
 from generator._internal.git.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
 from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import Signer
-from generator._internal.messages import N_, _, for_user
+from generator._internal.messages import N_, _, for_user, in_user_language
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
@@ -216,8 +216,9 @@ def _purge_request(
 
 
 def _print_lines(lines: Iterator[str]) -> None:
-    for line in lines:
-        say(line)
+    with in_user_language():
+        for line in lines:
+            say(line)
 
 
 def _found_lines(matches: SearchResult) -> Iterator[str]:
@@ -265,7 +266,7 @@ def _unread_lines(matches: SearchResult) -> Iterator[str]:
 
 
 def _first_commits(commits: tuple[str, ...]) -> str:
-    text = "、".join(commits[:_MAX_COMMITS_LISTED]) or _("没有")
+    text = _("、").join(commits[:_MAX_COMMITS_LISTED]) or _("没有")
     if len(commits) > _MAX_COMMITS_LISTED:
         text += _(" 等 {count} 个").format(count=len(commits))
     return text

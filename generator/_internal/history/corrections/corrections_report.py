@@ -22,7 +22,8 @@ def corrections_text(found: CountyCorrections) -> str:
     """Return the report for a screen."""
     lines = [_title(found), *_summary(found)]
     for number, entry in enumerate(joined_entries(found), start=1):
-        lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}（{entry.kind}）"]
+        kind = _("（{place}）").format(place=entry.kind)
+        lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}{kind}"]
         lines += [
             f"   {line}" for line in (*entry.rows, _reason(entry), _origin_text(entry), *_timing_notes(entry))
         ]

@@ -12,7 +12,7 @@ from urllib.parse import unquote, urlsplit
 
 from generator._internal.formats.cells.article_numbers import usual_label
 from generator._internal.history.rows.row_lives import RowLife
-from generator._internal.messages import _
+from generator._internal.messages import WordedError, _
 from generator._internal.model.village import Village
 from generator._internal.records.find_files import County
 from generator._internal.records.record_path import RecordPath
@@ -22,7 +22,7 @@ Words = tuple[str, ...]
 _Named = TypeVar("_Named")
 
 
-class UnknownRowError(LookupError):
+class UnknownRowError(WordedError, LookupError):
     """No village or row has the name that was asked for."""
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from generator._internal.diff.diff_phrases import cell_text
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.history.rows.row_log import RowLog, VersionDict
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 
 
 def row_log_lines(log: RowLog) -> Iterator[str]:
@@ -15,7 +15,7 @@ def row_log_lines(log: RowLog) -> Iterator[str]:
     for row in log:
         label = row["label"] and _("「{about}」").format(about=row["label"])
         gone = _("（这一行已经删去）") if row["is_deleted"] else ""
-        yield " ".join(filter(None, (row["title"], row["part"], row["row"], label))) + gone
+        yield join_texts(" ", filter(None, (row["title"], row["part"], row["row"], label))) + gone
         for version in row["versions"]:
             heading, *lines = version_lines(version)
             yield from (f"  {heading}", *(f"      {line}" for line in lines))
@@ -34,9 +34,9 @@ def version_lines(version: VersionDict) -> Iterator[str]:
     if version["kind"] in ("changed", "renumbered"):
         yield from map(cell_text, cells)
     else:
-        yield _("，").join(f"{cell.column} {cell.before or cell.after}" for cell in cells)
+        yield _("，").join(f"{translate_term(cell.column)} {cell.before or cell.after}" for cell in cells)
     if version["reason"] or version["kind"] in ("changed", "removed"):
         yield _("原因：{reason}").format(reason=version["reason"] or _("未说明原因"))
     reviewed = version["reviewed"] and _("{role}审核").format(role=version["reviewed"])
-    if makers := " · ".join(filter(None, (version["role"], reviewed, version["author"]))):
+    if makers := join_texts(" · ", filter(None, (version["role"], reviewed, version["author"]))):
         yield makers

@@ -208,7 +208,7 @@ def report_findings(report: ImportReport) -> list[Finding]:
 
 
 def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
-    label = f"{finding.sheet} {cell}" if finding.sheet or cell else ""
+    label = finding.sheet + " " + cell if finding.sheet or cell else ""
     return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
 
 
@@ -259,7 +259,7 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     for before, after in changes.changed[:_MAX_ROWS_LISTED]:
         columns = [name for name, old, new in zip(names, before, after, strict=True) if old != new]
         if imported.draft.item.is_private:
-            yield "  ~ " + row_text(after) + "：" + join_texts("、", columns)
+            yield "  ~ " + row_text(after) + _("：") + join_texts("、", columns)
         else:
             pairs = zip(names, before, after, strict=True)
             yield "  ~ " + join_texts("，", (f"{name} {old}→{new}" for name, old, new in pairs if old != new))

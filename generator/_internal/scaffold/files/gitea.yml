@@ -8,6 +8,7 @@ on:
   schedule:
     - cron: "17 20 * * *" # 北京时间每天 4:17：展示期过了的名单下线，逾期的标出来
 env:
+  CUNWU_LANG: ${{ vars.CUNWU_LANG }} # en: the log and the comment in English
   REPOSITORY: ${{ github.repository }}
   SERVER: ${{ github.server_url }}
   # git 向本仓库的平台出示变量 TOKEN，不把它写进文件

@@ -10,6 +10,8 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  CUNWU_LANG: ${{ vars.CUNWU_LANG }} # en: the log and the comment in English
 defaults:
   run:
     shell: bash

@@ -18,7 +18,7 @@ from generator._internal.formats.cells.title_dates import (
     times_of,
     written_time,
 )
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
@@ -155,7 +155,9 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
         if len(found) == 1:
             return next(iter(found))
         if found:
-            titles = _("、").join(county_index.items[name][-1].title for name, _slug in sorted(found))
+            titles = _("、").join(
+                translate_term(county_index.items[name][-1].title) for name, _slug in sorted(found)
+            )
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
     raise UnidentifiedTableError("sheet-item-unknown")
 
