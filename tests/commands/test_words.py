@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-import os
+import re
 import subprocess
-import sys
 from pathlib import Path
 
+from generator._internal.commands.county.docs import commands_of
+from generator.cli import verbs
 from tests.catalogue import POT, TERMS_POT, read_translation
-from tests.support.cli import cunwu
+from tests.support.cli import chinese_in, cunwu
 from tests.support.sample import lean_sample, since_august
 
 
 def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
     """Run a verb that is asked to speak ``language``."""
-    program = Path(sys.executable).with_name("cunwu")
-    environment = {**os.environ, "CUNWU_LANG": language}
-    return subprocess.run(
-        [program, *arguments], capture_output=True, text=True, cwd=cwd, env=environment, check=False
-    )
+    return cunwu(*arguments, "--lang", language, cwd=cwd)
 
 
 def test_a_new_language_begins_with_every_message(county: Path):
@@ -89,11 +86,25 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
         assert "逾期" not in told.stdout
 
 
-def test_the_built_site_does_not_depend_on_who_asks(small: Path):
-    asked("en", "build", "--as-of", "2026-10-20", cwd=small)
+def test_a_build_in_another_language_writes_nothing_and_words_the_cached_findings(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
+    ledger.parent.mkdir(exist_ok=True)
+    ledger.write_text("日期,摘要,收入,支出\n2026-10-08,修水渠,,错误\n", "utf-8")
+    chinese = cunwu("build", cwd=small)
 
-    assert '<html lang="zh-CN"' in (small / "site/index.html").read_text(encoding="utf-8")
-    assert "公开日历" in (small / "site/qingshi/index.html").read_text(encoding="utf-8")
+    english = asked("en", "build", cwd=small)
+
+    assert "files written: 0," in english.stdout
+    assert "「错误」不是数" in chinese.stderr
+    assert "Error: “错误” is not a number. Please" in english.stderr
+
+
+def test_every_help_is_english_but_for_quoted_words():
+    for path, _command in [("cunwu", None), *commands_of(verbs)]:
+        said = cunwu("--lang=en", *path.split()[1:], "--help").stdout
+
+        assert said.startswith("Usage: ") and chinese_in(re.sub("“[^”]*”", "", said)) == [], path
+    assert "For English, add --lang en" in cunwu("--help").stdout
 
 
 def test_a_language_that_does_not_exist_is_one_message(small: Path):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import os
+import re
 import subprocess
 import sys
 from contextlib import chdir, redirect_stderr, redirect_stdout
@@ -31,6 +32,11 @@ def cunwu(*arguments: str | Path, cwd: Path = ROOT) -> subprocess.CompletedProce
     said = [_said(stream) for stream in (out, err)]
     assert code is None or isinstance(code, int)
     return subprocess.CompletedProcess(["cunwu", *words], code or 0, *said)
+
+
+def chinese_in(text: str) -> list[str]:
+    """Return each run of Chinese characters and punctuation."""
+    return re.findall("[\u3000-\u9fff\uff00-\uffef]+", text)
 
 
 def _said(stream: io.TextIOWrapper) -> str:

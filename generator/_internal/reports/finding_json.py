@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from generator._internal.config.county_config import mask_digits
+from generator._internal.messages import for_user
 from generator._internal.model.finding import Finding, Place, Severity
 
 
@@ -37,6 +38,11 @@ def finding_as_dict(finding: Finding) -> FindingDict:
         "message": finding.message,
         "hint": finding.hint,
     }
+
+
+def printed_finding(finding: Finding) -> FindingDict:
+    """Return the same in the user's language."""
+    return finding_as_dict(finding) | {"message": for_user(finding.message), "hint": for_user(finding.hint)}
 
 
 def finding_from_dict(fields: FindingDict) -> Finding:

@@ -20,22 +20,23 @@ def where_of(finding: Finding) -> str:
     """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
     place = finding.place
     column = _("「{column}」").format(column=place.column) if place.column else ""
-    if place.label:
-        return f"{place.label}{column}".strip()
     line = _("第 {line} 行").format(line=place.line) if place.line else ""
-    return f"{line}{column}"
+    start = place.label or line
+    return (
+        _("{first}{second}").format(first=start, second=column) if start and column else start + column
+    ).strip()
 
 
 def finding_line(finding: Finding) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
-    text = f"{severity_word(finding)}：{finding.message}。{finding.hint} [{finding.code}]"
+    text = severity_word(finding) + _("：") + finding.message + _("。") + finding.hint + f" [{finding.code}]"
     where = where_of(finding)
-    return f"{where} {text}" if where else text
+    return where + " " + text if where else text
 
 
 def line_with_file(finding: Finding) -> str:
     """Return the line of a finding that stands alone, with the name of its file."""
-    return f"{finding.place.file} {finding_line(finding)}"
+    return finding.place.file + " " + finding_line(finding)
 
 
 def finding_lines(
@@ -49,7 +50,7 @@ def finding_lines(
     for finding in findings:
         count_by_code[finding.code] += 1
         if limit is None or count_by_code[finding.code] <= limit:
-            yield f"  {finding_line(finding)}"
+            yield "  " + finding_line(finding)
             yield from (sources or {}).get(finding.place, ())
     for code, count in count_by_code.items():
         if limit is not None and count > limit:

@@ -32,7 +32,7 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
     try:
         found = asked_row_log(" ".join(names), *load_county(root), copied_histories(root))
     except UnknownRowError as unknown:
-        warn(unknown)
+        warn(str(unknown))
         raise SystemExit(2) from None
     if form == "json":
         lines = [json.dumps({"rows": found, "notes": found.notes}, ensure_ascii=False, indent=1)]

@@ -14,14 +14,14 @@ import click
 
 from generator._internal.commands.common_options import effective_date, root_option
 from generator._internal.commands.terminal import detail, say
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.publish.http_client import is_web_address
 from generator._internal.publish.verify.verify_county import (
     Verification,
     VerifyOptions,
     verify_county,
 )
-from generator._internal.reports.finding_json import finding_as_dict
+from generator._internal.reports.finding_json import printed_finding
 from generator._internal.reports.finding_text import line_with_file
 from generator._internal.system.verbose import is_verbose
 
@@ -79,7 +79,10 @@ def print_verification(result: Verification, form: str = "text") -> None:
     """Print what was checked, the mismatches and the verdict."""
     findings, notes = result.findings, [*result.notes, *result.skipped]
     if form == "json":
-        report = {"told": notes, "findings": [finding_as_dict(finding) for finding in findings]}
+        report = {
+            "told": list(map(for_user, notes)),
+            "findings": [printed_finding(finding) for finding in findings],
+        }
         say(json.dumps(report, ensure_ascii=False, indent=1))
         return
     for line in notes:

@@ -27,10 +27,10 @@ from generator._internal.commands.common_options import (
 from generator._internal.commands.terminal import detail, draw_progress, warn
 from generator._internal.config.county_config import load_config
 from generator._internal.git.repository_health import require_readable_head
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.publication_log import SET_UP
-from generator._internal.reports.finding_json import finding_as_dict, masked
+from generator._internal.reports.finding_json import masked, printed_finding
 from generator._internal.reports.finding_store import FindingStore
 from generator._internal.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator._internal.reports.report_formats import REPORTS
@@ -255,7 +255,7 @@ def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
     """Yield the findings as JSON, one after the other."""
     separator = "["
     for finding in findings:
-        text = json.dumps(finding_as_dict(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
+        text = json.dumps(printed_finding(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
         yield f"{separator}\n {text}"
         separator = ","
     yield "[]\n" if separator == "[" else "\n]\n"
@@ -290,7 +290,7 @@ def annotation(finding: Finding) -> str:
     if finding.place.line:
         location += f",line={finding.place.line}"
     title = _escaped(f"{finding.place.column or ''} {finding.code}".strip(), ":,")
-    text = _escaped(f"{finding.message}。{finding.hint}")
+    text = _escaped(for_user(finding.message + _("。") + finding.hint))
     return f"::{finding.severity} {location},title={title}::{text}"
 
 

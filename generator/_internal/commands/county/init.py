@@ -102,9 +102,9 @@ def init(
     if sample and has_options:
         raise click.UsageError(_("--sample 是虚构的县，不能和 --code、--name、--township 等一起写"))
     if administrator and not is_name(administrator):
-        raise click.UsageError(f"--administrator {_('只能用小写字母、数字和短横')}")
+        raise click.UsageError("--administrator " + _("只能用小写字母、数字和短横"))
     if site_url and not is_address(site_url):
-        raise click.UsageError(f"--site-url {_(NO_ADDRESS)}")
+        raise click.UsageError("--site-url " + _(NO_ADDRESS))
     notes: tuple[str, ...] = ()
     if village_list is None:
         answers = _answers(code, name, townships, start, is_demo=sample)
@@ -212,7 +212,7 @@ def _wizard(start: date) -> CountyAnswers:
         try:
             township = township_answer(text, code, townships)
         except AnswerError as error:
-            say(f"   {error}")
+            say("   " + str(error))
             continue
         townships.append(township)
         say(_("   {name}，代码 {code}，文件夹 {folder}").format(**_township_placeholders(township)))

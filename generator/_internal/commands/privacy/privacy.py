@@ -21,7 +21,7 @@ from generator._internal.commands.common_options import china_date, county_aroun
 from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.settings import load_settings
 from generator._internal.formats.ocr.reader import ocr_problem, use_models
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, in_user_language, join_texts
 from generator._internal.messages.findings.privacy_findings import (
     IN_PICTURE,
     KINDS,
@@ -114,8 +114,9 @@ def scan(
     if form == "json":
         say(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
-        for line in report_lines(reported):
-            say(line)
+        with in_user_language():
+            for line in report_lines(reported):
+                say(line)
         (say if reported or tally.unseen else detail)(summary_line(reported, tally))
     if has_errors(reported):
         raise SystemExit(1)
@@ -159,7 +160,7 @@ def _without_erased(top_folder: Path, pushed: str) -> str:
     if findings:
         from generator._internal.reports.finding_text import line_with_file
 
-        warn("\n".join(map(line_with_file, findings)))
+        warn(join_texts("\n", map(line_with_file, findings)))
         raise SystemExit(1)
     return new_commits
 
@@ -182,7 +183,7 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
             by_file.setdefault(leak.file, []).append(leak)
     rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
     for file, file_leaks in by_file.items():
-        yield file or PLACES["commit-message"]
+        yield file or _(PLACES["commit-message"])
         yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
 
@@ -193,7 +194,7 @@ def _as_finding(leak: Leak) -> Finding:
     if leak.kind == PERSON_LIST:
         hint = _(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
-    return Finding(leak.kind, place, wording.message, hint, leak.severity)
+    return Finding(leak.kind, place, _(wording.message), _(hint), leak.severity)
 
 
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
@@ -201,11 +202,11 @@ def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
         return
     from generator._internal.reports.finding_text import SHOWN_ALIKE, severity_word
 
-    yield f"{KINDS[UNREADABLE].message}：{KINDS[UNREADABLE].hint}"
+    yield _(KINDS[UNREADABLE].message) + _("：") + _(KINDS[UNREADABLE].hint)
     # Errors first: they block the commit or the publication.
     ordered = sorted(leaks, key=lambda leak: not leak.is_error)
     for leak in ordered[:SHOWN_ALIKE]:
-        yield f"  {severity_word(_as_finding(leak))}：{leak.file} {place_of(leak).rstrip('， ')}"
+        yield f"  {severity_word(_as_finding(leak))}{_('：')}{leak.file} {place_of(leak).rstrip('，, ')}"
     if len(leaks) > SHOWN_ALIKE:
         yield "  " + _("还有 {count} 处没有列出，用 --format json 全部列出").format(
             count=len(leaks) - SHOWN_ALIKE

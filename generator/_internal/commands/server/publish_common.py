@@ -98,7 +98,7 @@ def print_publication(done: PublishResult, tsa_url: str = "") -> None:
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = done.change.villages
     if names:
-        listed = "、".join(names[:_MAX_VILLAGES_LISTED])
+        listed = _("、").join(names[:_MAX_VILLAGES_LISTED])
         message = (
             _("有变动的网站 {count} 个：{names}")
             if len(names) <= _MAX_VILLAGES_LISTED
@@ -138,7 +138,7 @@ def print_refusal(refusal: ReleaseProblems) -> None:
     findings: list[Finding] = [*refusal.findings, *map(finding_of, refusal.leaks)]
     warn(_("没有发布，原来的网站保持不动："))
     for finding in findings[:_MAX_FINDINGS_LISTED]:
-        warn(f"  {line_with_file(finding)}")
+        warn("  " + line_with_file(finding))
     if len(findings) > _MAX_FINDINGS_LISTED:
         warn("  " + _("还有 {count} 处没有列出").format(count=len(findings) - _MAX_FINDINGS_LISTED))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator._internal.messages.translate import N_, Wording, _
+from generator._internal.messages.translate import N_, Wording, _, join_texts
 
 _COLUMN = N_("请删去这一列；确需区分同名的人，用户主编号")
 _NUMBER = N_("请删去；公开的表上不需要它")
@@ -172,4 +172,4 @@ def describe_location(sheet: str | None, where: str | None) -> str:
             words.append(_(REASONS[part]) + _("，"))
         elif part:
             words.append(_(PLACES.get(part, part)))
-    return " ".join(words)
+    return join_texts(" ", words)

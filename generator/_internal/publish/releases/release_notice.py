@@ -90,7 +90,7 @@ def _why(village: KeptVillage) -> str:
 
 
 def _listed(names: Sequence[str]) -> str:
-    text = "、".join(names[:_MAX_LISTED])
+    text = _("、").join(names[:_MAX_LISTED])
     return (
         text if len(names) <= _MAX_LISTED else _("{names} 等 {count} 个").format(names=text, count=len(names))
     )
