@@ -32,9 +32,14 @@ from tests.support.desk.clerks import (
     OPENING,
     PASSPHRASE,
     TARGET,
+    TITLE,
+    Clerk,
+    enrolled,
     git,
+    hand_in,
     ledger,
     one_village,
+    reviewed,
 )
 from tests.support.invoices import OTHER, code_picture, invoice_pdf, invoice_xml
 from tests.support.ocr.models import MODELS
@@ -278,6 +283,28 @@ def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address:
     attached = page.locator(".list li", has_text="票据 1 张").all_inner_texts()
     assert [text.split(" · ")[1] for text in attached] == ["修水渠", "买墨"]
     assert watched.complaints == []
+
+
+def test_a_corrected_figure_is_on_a_phone_s_first_screen(
+    browser: Browser, address: str, county: Path, tmp_path: Path
+):
+    clerk = Clerk(county, tmp_path / "home")
+    enrolled(clerk)
+    wrong, right = (
+        ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", figures))
+        for figures in ("368.00,615535.18", "386.00,615517.18")
+    )
+    opening = "001,2026-11-01,,上月结转,村集体,银行,上月结转,,,615535.18,"
+    for sheet in (wrong, ledger(opening, title=TITLE.replace("10月", "11月"))):
+        reviewed(clerk, hand_in(clerk, clerk.put_in("账.csv", sheet)).onward)
+    correction = hand_in(clerk, clerk.put_in("账.csv", right), reason="金额抄错").onward
+    page = Watched(browser, address, {"width": 360, "height": 700}, scripts=True).page
+
+    page.goto(address + correction[1:])
+
+    assert page.locator(".rv-change").first.inner_text() == "支出：368.00 → 386.00"
+    assert page.locator("ins").first.evaluate("one => one.getBoundingClientRect().bottom") < 700
+    assert page.locator(".rv-totals:visible").count() == 1
 
 
 def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, printed_address: str, tmp_path: Path):

@@ -11,6 +11,7 @@ from generator._internal.diff.table_diff import CellChange
 from generator._internal.formats.cells.grid import BLANK, Workbook
 from generator._internal.importer.account.cell_dispositions import CellSpan
 from generator._internal.importer.documents.fields.document_account import SourceLine
+from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.prove.verdict import TableVerdict
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile
@@ -21,6 +22,7 @@ from generator._internal.model.finding import Finding, Place
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import RegisterKind, WordLine
+from generator._internal.model.village import Village
 from generator._internal.tables.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
@@ -52,6 +54,13 @@ class ImportedTable:
     links: tuple[LinkOffer, ...] = ()
     parties: TargetFile | None = None
     words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
+    retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
+
+    @property
+    def staged(self) -> StagedTable:
+        """Return the file that would be written."""
+        draft, target = self.draft, self.target
+        return StagedTable(draft.item, draft.period, draft.slug, target.display_path, target.content)
 
     @property
     def is_proved(self) -> bool:
@@ -150,6 +159,7 @@ class ImportReport:
     following: list[ImportedTable] = field(default_factory=list)
     documents: list[ImportedDocument] = field(default_factory=list)
     dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)
+    waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # as in the options
 
     def all_findings(self) -> list[tuple[str, CellFinding]]:
         """Return every error and reminder once, with the file that it is about."""

@@ -21,7 +21,7 @@ from generator._internal.formats.ocr.reader import use_models
 from generator._internal.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator._internal.importer.prove.check_tables import check_tables, sound_by_village
 from generator._internal.importer.prove.given_figures import compare_given
-from generator._internal.importer.prove.preview_checks import public_phone_numbers
+from generator._internal.importer.prove.preview_checks import StagedTable, public_phone_numbers, with_staged
 from generator._internal.importer.prove.prove_reading import with_doubts
 from generator._internal.importer.prove.prove_table import prove_table, with_guesses_of
 from generator._internal.importer.prove.verdict import GivenFigure, TableVerdict
@@ -110,6 +110,7 @@ class ImportOptions:
     has_typed_period: bool = False  # the period was not offered by a form
     renews_commitments: bool = False  # an unchanged list is a correction if no commitment matches it
     reverted: Callable[[str], bytes | None] | None = None  # by display path, a table that was taken back
+    waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # unapproved months
 
 
 def import_tables(
@@ -138,7 +139,11 @@ def import_tables(
         package = reader.read_package(village)
         return replace(package, words=(*package.words, *mappings.words))
 
-    packages = cache(lambda village: complete_package(read_package(village)))
+    @cache
+    def packages(village: Village) -> Package:
+        package, waiting = read_package(village), options.waiting.get(village)
+        return complete_package(with_staged(package, waiting, ()) if waiting else package)
+
     context = ImportContext(
         CountyIndex(
             config.catalogue.versions, county.villages, config.settings.county_name, county.townships
@@ -172,7 +177,7 @@ def import_tables(
             )
         ),
     )
-    report = ImportReport()
+    report = ImportReport(waiting=options.waiting)
     parsed: list[tuple[str, ParsedTable]] = []
     pictures: dict[tuple[str, str], Grid] = {}
     for name, content in sources:

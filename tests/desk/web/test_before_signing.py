@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from generator._internal.desk.web.review.clerk_reminders import reminder_notes, without_contents
+from generator._internal.desk.submissions.submission_message import REMINDED
+from generator._internal.desk.web.review.clerk_reminders import reminder_notes, reminders_in, without_contents
 from generator._internal.desk.web.table_location import TablePath
 from generator._internal.desk.web.views.diff_view import table_changes
 from generator._internal.messages import WORDING
@@ -75,6 +76,13 @@ def test_no_reminder_quotes_a_value_or_is_taken_for_personal_data():
         assert wording.severity != "warning" or not [leak for leak in scan_message(text) if leak.is_error], (
             code
         )
+
+
+def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
+    for code in WORDING:
+        note = without_contents(Finding(code, Place(""), "", "", "warning", {}), (), {})
+        (reminder,) = reminders_in([(REMINDED, f"{code} [] {note}")], None)
+        assert reminder.text and "…" not in reminder.text, code
 
 
 def test_both_are_told_of_a_receipt_and_a_question_on_a_row_that_became_another_payment(tmp_path):

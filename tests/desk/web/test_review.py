@@ -19,7 +19,7 @@ from tests.support.desk.clerks import (
     waiting,
     work_of,
 )
-from tests.support.desk.documents import filled, shown_fields
+from tests.support.desk.documents import filled, framed, shown_fields
 from tests.support.desk.receipts import attach
 from tests.support.sample import AS_OF
 
@@ -151,7 +151,8 @@ def test_a_list_of_persons_is_shown_to_its_supervisor_only_while_it_waits(desk, 
     assert f"高龄津贴名单共 {len(lines) - 2} 笔" in review.text
     assert last in review.text
     assert first in listed.text
-    assert all(first not in supervisor.get(f"{address}{tail}").html for tail in ("", "/rows", "/original"))
+    for tail in ("", "/rows", "/original"):
+        assert not re.search(f"{first}|{last}", supervisor.get(f"{address}{tail}").html)
 
 
 @in_county(lean_git_county)
@@ -173,7 +174,7 @@ def test_a_receipt_of_another_village_is_not_found_in_a_draft_waiting_or_publish
 
 
 @in_county(lean_git_county)
-def test_an_election_is_reviewed_winners_first_with_its_fields_folded(desk):
+def test_an_election_is_reviewed_on_its_public_page(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     text = """青石村第十二届村民委员会换届选举结果
 选举日：2026年11月8日　登记选民：520人　参加投票：486人　发出选票：486　收回选票：486　有效票：480　无效票：6
@@ -185,9 +186,43 @@ def test_an_election_is_reviewed_winners_first_with_its_fields_folded(desk):
     form = clerk.put_in("结果.txt", text.encode())
     hand_in(clerk, filled(clerk, form, shown_fields(form)))
 
-    seen, _summary, folded = supervisor.get(waiting(supervisor)).text.partition("公告和全部记录")
+    page = framed(supervisor, waiting(supervisor))
 
-    winners, _seats, votes = seen.partition("应选1人")
-    assert "主任 甲氏青松" in winners and "乙氏石岩" not in winners
-    assert "甲氏青松 当选 421票 乙氏石岩 未当选 59票" in votes and "至少要244票" in votes
-    assert "发出选票" in folded and "发出选票" not in seen
+    assert re.search("甲氏青松.*421.*乙氏石岩.*59", page.text)
+    assert "至少要244票" in page.text.replace(" ", "")
+
+
+@in_county(lean_git_county)
+def test_a_returned_paper_comes_back_with_the_reason_and_the_clause_that_changed(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    text = """青石村村规民约
+（2026年10月18日村民会议表决通过）
+第一条 各家门前自己扫。
+第二条 红白事从简，酒席不超过十五桌。
+第三条 本约自2026年11月1日起施行。
+"""
+    first = hand_in(clerk, clerk.put_in("村规民约.txt", text.encode()), reason="修订").onward
+    assert "和原文不一样" not in supervisor.get(first).text
+    supervisor.post(first, {"act": "return", "reason": "会上定的是二十桌", "passphrase": PASSWORD})
+    form = clerk.follow(clerk.post(f"/submissions/{first[-16:]}/take-up"))
+    fields = {name: typed.replace("十五桌", "二十桌") for name, typed in shown_fields(form).items()}
+
+    page = supervisor.get(hand_in(clerk, filled(clerk, form, fields), reason="修订").onward)
+
+    change = "第 2 条 内容：红白事从简， 酒席不超过十五桌。 → 酒席不超过二十桌。"
+    assert f"上次退回的原因：会上定的是二十桌 和退回的那一份比 改了 1 处 改 {change}" in page.text
+    assert "填的和原文不一样：第 4 段" in page.text
+
+
+def test_an_approved_correction_still_shows_its_change_and_no_return_from_before_the_publication(desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    dearer = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")
+    for row, act in ((EXPENSE, "return"), (EXPENSE, "pass"), (dearer, "pass")):
+        address = hand_in(clerk, clerk.put_in("账.csv", ledger(OPENING, INCOME, row)), reason="抄错").onward
+        supervisor.post(address, {"act": act, "reason": "请再核对", "passphrase": PASSWORD})
+        desk.wait(minutes=1)
+
+    text = desk.person("auditor").get(address).text
+
+    assert re.search("已经审核通过.*修水渠 支出： 1200.00 → 1300.00.*这一份里写的是", text)
+    assert "请再核对" not in text

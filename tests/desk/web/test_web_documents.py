@@ -31,7 +31,7 @@ from tests.support.desk.clerks import (
     waiting,
     work_of,
 )
-from tests.support.desk.documents import DOCUMENTS, begun, filled, shown_fields
+from tests.support.desk.documents import DOCUMENTS, begun, filled, framed, shown_fields
 from tests.support.sample import AS_OF, ROOT
 
 NOTICE = {
@@ -56,7 +56,7 @@ def test_a_notice_goes_from_the_form_to_the_public_page(tmp_path: Path):
     assert "都填好了" in page.text
     hand_in(clerk, page)
     enrolled(clerk)
-    assert "天干物燥，注意用火。" in clerk.get(waiting(clerk)).text
+    assert "天干物燥，注意用火。" in framed(clerk, waiting(clerk)).text
     clerk.follow(reviewed(clerk, waiting(clerk)))
 
     assert (county / FILE).read_text(encoding="utf-8") == (

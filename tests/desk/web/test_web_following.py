@@ -15,6 +15,7 @@ from tests.support.desk.clerks import (
     Clerk,
     Page,
     enrolled,
+    git,
     hand_in,
     ledger,
     reviewed,
@@ -63,7 +64,7 @@ def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_inform
     assert "期初 614,703.18 → 614,793.18" in page.text
     assert "期初 614,703.18 → 614,793.18" in clerk.get(f"{work_of(page)}/submit").text
     hand_in(clerk, page, reason="金额抄错")
-    assert "「2026年11月 财务收支」：随2026年10月财务收支改动" in clerk.get(waiting(clerk)).text
+    assert "2026年11月 财务收支 随2026年10月财务收支改动" in clerk.get(waiting(clerk)).text
     reviewed(clerk, waiting(clerk))
     assert "614793.18" in (county / NOVEMBER).read_text("utf-8")
     assert last_line(county).startswith("财务收支,2026-11,2,更正,报账员,村务监督委员会,")
@@ -73,7 +74,9 @@ def test_a_correction_that_was_overtaken_by_the_next_month_is_not_approved(clerk
     enrolled(clerk)
     publish(clerk, ledger())
     correction = submit(clerk, CORRECTED, reason="金额抄错")
-    publish(clerk, november())
+    (county / NOVEMBER).write_text(november().decode("gbk").partition("\n")[2], "utf-8")
+    git(county, "add", "--all")
+    git(county, "commit", "--quiet", "--message=十一月")
 
     refused = reviewed(clerk, correction)
 

@@ -25,6 +25,12 @@ def filled(clerk: Clerk, page: Page, fields: dict[str, str], **more: object) -> 
     return clerk.follow(answer) if answer.status == 302 else answer
 
 
+def framed(reader: Clerk, address: str) -> Page:
+    """Return the public page that is shown within the review at ``address``."""
+    (frame,) = re.findall('<iframe[^>]* src="([^"]*)"', reader.get(address).html)
+    return reader.get(frame)
+
+
 def shown_fields(page: Page) -> dict[str, str]:
     """Return what a browser would send back of a form that nobody touched."""
     found = {}

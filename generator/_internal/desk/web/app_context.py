@@ -42,6 +42,7 @@ from generator._internal.desk.web.retention.clean_up import (
 )
 from generator._internal.desk.web.retention.erasure_watch import ErasureWatch
 from generator._internal.desk.web.retention.original_store import OriginalStore
+from generator._internal.desk.web.review.waiting_months import WaitingMonths
 from generator._internal.desk.web.rows.row_drafts import TablesSoFar, row_draft
 from generator._internal.desk.web.uploads import TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.sheet_view import personal_text_filter
@@ -310,7 +311,11 @@ class AppContext:
         snapshot = self.whole_county()
         row = row_draft(upload, snapshot)
         so_far = TablesSoFar(self.office, snapshot.config).of(row) if row else None
-        return self.reader.read(upload, snapshot, self.day(snapshot), so_far)
+        return self.reader.read(upload, snapshot, self.day(snapshot), so_far, self.months())
+
+    def months(self) -> WaitingMonths:
+        """Return the ledgers that wait for review."""
+        return WaitingMonths(self.office, self.whole_county(), self.package_of)
 
     def package_of(self, village: Village) -> Package:
         """Return a village's records as they are on disk; raises SetupError."""

@@ -159,23 +159,15 @@ def changes_of(imported: ImportedUpload, form: Mapping[str, str]) -> tuple[Draft
     """Return, for each village of an upload, the tables and register lines to preview."""
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
     for imported_table in (*imported.tables, *imported.following):
-        draft, target = imported_table.draft, imported_table.target
+        draft = imported_table.draft
         _village, tables, lines = grouped.setdefault(draft.village.slug, (draft.village, [], []))
-        tables.append(
-            StagedTable(
-                draft.item,
-                draft.period,
-                draft.slug,
-                target.display_path,
-                target.content,
-                imported_table.words,
-            )
-        )
+        tables.append(replace(imported_table.staged, words=imported_table.words))
         cells = register_of(imported_table, form)
         if cells:
             lines.append(open_line(draft.item.name, draft.stem, cells))
     return tuple(
-        DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()
+        DraftChange(village, tuple(tables), tuple(lines), imported.report.waiting.get(village, ()))
+        for village, tables, lines in grouped.values()
     )
 
 
@@ -226,6 +218,9 @@ def notes_on(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
             places = _joined_locations(_("第 {number} 段").format(number=n) for n in sorted(upload.left_out))
             text = _("原文有 {count} 段，编制的人选了不收：{places}")
             yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
+        if retyped := sorted(table.retyped.difference(upload.left_out)):
+            places = _joined_locations(_("第 {number} 段").format(number=n) for n in retyped)
+            yield DECIDED, _("填的和原文不一样：{places}").format(places=places)
         return
     if changes_only_receipts(table) and not table.is_proved:
         yield UNCOMPARED, status_of(table, upload)

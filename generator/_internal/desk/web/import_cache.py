@@ -14,8 +14,10 @@ from datetime import date
 
 from generator._internal.checks.succession import ending_text, outside_text
 from generator._internal.config.people import folders_without_permission
+from generator._internal.desk.submissions.submission import Submission
 from generator._internal.desk.web.county_cache import CountySnapshot, FileStats, village_stats
 from generator._internal.desk.web.keyed_cache import KeyedCache
+from generator._internal.desk.web.review.waiting_months import WaitingMonths
 from generator._internal.desk.web.rows.row_drafts import is_row, row_draft
 from generator._internal.desk.web.uploads import ImportSummary, TableHints, Upload, UploadStore
 from generator._internal.desk.web.views.source_account import read_document_source
@@ -170,10 +172,11 @@ def is_question(finding: CellFinding) -> bool:
 
 @frozen
 class _CachedImport:
-    """An import result, and the stats of its villages' files."""
+    """An import result, the stats of its villages' files, and their ledgers that waited for review."""
 
     imported: ImportedUpload
     stats: dict[Village, FileStats]
+    waiting: list[Submission]
 
 
 def _cells_in(cached: _CachedImport) -> int:
@@ -189,7 +192,12 @@ class ImportCache:
         self._cache = KeyedCache(_CACHED_CELLS, _cells_in)
 
     def read(
-        self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None = None
+        self,
+        upload: Upload,
+        snapshot: CountySnapshot,
+        day: date,
+        so_far: TableSoFar | None = None,
+        months: WaitingMonths | None = None,
     ) -> ImportedUpload:
         """Return the import result of an upload, and record the digests of its new target files.
 
@@ -198,17 +206,23 @@ class ImportCache:
         # The submission form is saved with every hand-in, and is not imported.
         key = (replace(upload, version=0, form={}, seen={}), snapshot.generation, day, so_far)
 
+        def waiting(report: ImportReport) -> list[Submission]:
+            return months.beside(_paths(report)) if months else []
+
         def is_current(cached: _CachedImport) -> bool:
-            return all(
+            return cached.waiting == waiting(cached.imported.report) and all(
                 village_stats(village, snapshot.config) == stats for village, stats in cached.stats.items()
             )
 
         def make() -> _CachedImport:
-            report = _within_places(self._report(upload, snapshot, day, so_far), upload, snapshot.county)
+            report = _within_places(
+                self._report(upload, snapshot, day, so_far, months), upload, snapshot.county
+            )
             _hold_outside_periods(report, snapshot.county)
             villages = {table.draft.village.slug: table.draft.village for table in report.placed}
             stats = {affected: village_stats(affected, snapshot.config) for affected in villages.values()}
-            return _CachedImport(self._noted(ImportedUpload(upload, report, snapshot), so_far), stats)
+            imported = self._noted(ImportedUpload(upload, report, snapshot), so_far)
+            return _CachedImport(imported, stats, waiting(report))
 
         imported = self._cache.get(upload.key, key, make, is_current).imported
         if imported.upload.version == upload.version:
@@ -229,7 +243,12 @@ class ImportCache:
         return imported
 
     def _report(
-        self, upload: Upload, snapshot: CountySnapshot, day: date, so_far: TableSoFar | None
+        self,
+        upload: Upload,
+        snapshot: CountySnapshot,
+        day: date,
+        so_far: TableSoFar | None,
+        months: WaitingMonths | None,
     ) -> ImportReport:
         if is_row(upload):
             row = row_draft(upload, snapshot)
@@ -244,6 +263,10 @@ class ImportCache:
         contents = self._uploads.contents(upload)
         options = replace(_import_options(upload, snapshot), reverted=self._reverted)
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
+        # Only now is it known which months the sheets are of.
+        if months and (waiting := months.tables_before(_paths(report))):
+            options = replace(options, waiting=waiting)
+            report = import_tables(contents, snapshot.config, options, day, snapshot.county)
         if any(finding.finding.code == "sheet-given-unplaced" for _file, finding in report.all_findings()):
             # A table's village or period changed after its figure was typed in: retry without that figure.
             options = replace(
@@ -273,6 +296,10 @@ class ImportCache:
         if not new:
             return upload
         return self._uploads.note_seen(upload, new)
+
+
+def _paths(report: ImportReport) -> list[str]:
+    return [table.target.display_path for table in report.placed if table.target.state != ImportState.SAME]
 
 
 def _hold_outside_periods(report: ImportReport, county: County) -> None:

@@ -43,6 +43,7 @@ class DraftChange:
     village: Village
     tables: tuple[StagedTable, ...]
     lines: tuple[Publication, ...] = ()
+    waiting: tuple[StagedTable, ...] = ()  # earlier months, which go out first
 
 
 @dataclass(slots=True)
@@ -155,7 +156,7 @@ def _render(
 ) -> dict[str, bytes]:
     config, village = renderers.snapshot.config, change.village
     store = store_of(config.settings)
-    staged = with_staged(package, change.tables, change.lines)
+    staged = with_staged(package, (*change.waiting, *change.tables), change.lines)
     records = check_receipts(staged, config, partial(look_up, store))
     village_data = load_village(records, config, day, history)
     with renderers.lock:

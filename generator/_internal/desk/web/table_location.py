@@ -15,6 +15,7 @@ from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.uploads import TableHints, Upload
 from generator._internal.importer.documents.document_fields import day_of
 from generator._internal.importer.documents.fields.document_period import filed_period, is_interim
+from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
@@ -64,6 +65,10 @@ class TablePath:
     def stem(self) -> str:
         """Return the name of its file without the suffix."""
         return stem_of(self.period, self.slug)
+
+    def staged(self, content: bytes) -> StagedTable:
+        """Return ``content`` as a file at this path that is not written yet."""
+        return StagedTable(self.item, self.period, self.slug, self.display_path, content)
 
 
 def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath | None:

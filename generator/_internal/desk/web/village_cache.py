@@ -44,7 +44,7 @@ class VillageCache:
         kept, staged = self._kept(change.village, snapshot, read), (change, day)
         check = kept.check
         if check is None or check[0] != staged:
-            package = with_staged(kept.package, change.tables, change.lines)
+            package = with_staged(kept.package, (*change.waiting, *change.tables), change.lines)
             check = kept.check = staged, check_village(package, snapshot.config, day)
         return check[1]
 

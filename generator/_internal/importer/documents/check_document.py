@@ -11,7 +11,7 @@ from pathlib import Path
 from generator._internal.checks.check_village import check_village
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.quoting import quoted
-from generator._internal.importer.documents.fields.document_account import OPEN, SourceLine
+from generator._internal.importer.documents.fields.document_account import LEFT_OUT, OPEN, SourceLine
 from generator._internal.importer.documents.keep_format import in_format_of
 from generator._internal.importer.import_results import ImportedTable, ImportReport
 from generator._internal.importer.prove.preview_checks import (
@@ -93,6 +93,7 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
             config=config,
             hides=lambda text: bool(detect(text, offices=office_phones)),
         )
+    imported.retyped = {line.number for line in draft.lines if line.disposition == LEFT_OUT and line.values}
     return ImportReport(placed=[imported])
 
 

@@ -97,12 +97,14 @@ def check_drafts(
     config: CountyConfig,
     as_of: date,
     package: Package | None = None,
+    waiting: Sequence[StagedTable] = (),
 ) -> tuple[Package, list[list[CellFinding]], Mapping[str, frozenset[tuple[str, int]]]]:
     """Return the village's current package, each draft's findings, and the redundant cells by path.
 
     All drafts are checked together. A finding's place and message name the rows of the clerk's sheet.
     Redundant cells can be derived from others and are to be left empty.
-    ``package`` is the village's package when the caller has read it already.
+    ``package`` is the village's package when the caller has read it already. The ``waiting`` tables count
+    in the checks, but make no cell redundant: should they change, the draft's opening must show it.
     """
     package = package or PackageReader(config).read_package(village)
     paths = {target.display_path for _draft, target in drafts}
@@ -113,7 +115,8 @@ def check_drafts(
         [*untouched, *new], key=lambda resource: (resource.item.name, resource.period, resource.slug)
     )
     with_drafts = replace(package, resources=tuple(with_books(resources)))
-    checked = {r.path: r for r in check_village(with_drafts, config, as_of).package.resources}
+    whole = with_staged(with_drafts, waiting, ()) if waiting else with_drafts
+    checked = {r.path: r for r in check_village(whole, config, as_of).package.resources}
     found = []
     for draft, target in drafts:
         findings = sorted(map(_strict, checked[target.display_path].findings), key=lambda f: f.place.sort_key)

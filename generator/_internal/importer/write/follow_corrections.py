@@ -13,7 +13,6 @@ from generator._internal.checks.arithmetic.continuity import Continuity, account
 from generator._internal.checks.figures import money
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.importer.import_results import ImportedTable, ImportReport
-from generator._internal.importer.prove.preview_checks import StagedTable
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.write.import_target import ImportState, TargetFile
 from generator._internal.importer.write.later_tables import (
@@ -48,7 +47,7 @@ def follow_corrections(
         package = read_package(village)
         while True:
             changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
-            found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
+            found = consequences_of(package, [table.staged for table in changed], config, as_of)
             if (cause := _table_to_hold(found, changed, replaces=replaces)) is None:
                 break
             cause.hold()
@@ -56,7 +55,7 @@ def follow_corrections(
         if refused:
             # Nothing changes yet, but the clerk must see the consequences before asking to replace.
             changed += refused
-            found = consequences_of(package, list(map(_to_staged_table, changed)), config, as_of)
+            found = consequences_of(package, [table.staged for table in changed], config, as_of)
         for broken in found.broken:
             message_args = {"title": broken.resource.title, "problem": broken.finding.message}
             _causes(broken.resource, changed)[-1].report("sheet-other-wrong", **message_args)
@@ -80,14 +79,9 @@ def _all_changes(tables: Sequence[CarriedTable]) -> str:
     return text.format(change=change_text(tables[0]), rest=rest)
 
 
-def _to_staged_table(table: ImportedTable) -> StagedTable:
-    draft = table.draft
-    return StagedTable(draft.item, draft.period, draft.slug, table.target.display_path, table.target.content)
-
-
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
     """Return the imported tables from which ``resource`` takes a figure, oldest first."""
-    causes = [table for table in changed if rests_on(resource, [_to_staged_table(table)])]
+    causes = [table for table in changed if rests_on(resource, [table.staged])]
     return sorted(causes or changed, key=lambda table: table.draft.period.start)
 
 

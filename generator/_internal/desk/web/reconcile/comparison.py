@@ -76,13 +76,14 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
     accounts = proof_of(table, upload).accounts
     if not accounts:
         return [] if upload.is_taken_up else list(_of_wrong_ledger(table, skipped))
+    last = _("上期账，待审核") if table.draft.village in imported.report.waiting else _("上期账的结余")
     comparisons = []
     for account in accounts:
         sums = account.sums
         lines = (
             _list_lines(table, sums, skipped)
             if sums.opening is None
-            else _Ledger(table, sums, skipped).lines()
+            else _Ledger(table, sums, skipped).lines(last)
         )
         if upload.is_taken_up:
             # The balances in a file of ours may be computed ones.
@@ -138,7 +139,7 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         opening = _amount(first, balance) - _amount(first, sides[0]) + _amount(first, sides[1])
         received, paid = sum(income, _ZERO), sum(expense, _ZERO)
         sums = TableSums(names, opening + received - paid, opening, received, len(income), paid, len(expense))
-        *lines, closing = _Ledger(table, sums, skipped).lines()
+        *lines, closing = _Ledger(table, sums, skipped).lines(_("上期账的结余"))
         stated = tuple(name for name in names if name not in draft.item.schema.unnamed_book)
         # She may yet be asked for the passbook, and must not be able to copy our balance.
         yield AccountComparison(stated, (*lines, closing) if closing.hers else tuple(lines), None)
@@ -167,9 +168,9 @@ class _Ledger:
             sheets -= {(record.file, record.sheet) for record in others}
         self._sheets = sheets
 
-    def lines(self) -> list[ComparedLine]:
-        """Return opening, income, expense and closing."""
-        sums, opening = self._sums, self._opening()
+    def lines(self, source: str) -> list[ComparedLine]:
+        """Return opening, income, expense and closing; ``source`` names where the last closing is from."""
+        sums, opening = self._sums, self._opening(source)
         sides = ledger_sides(self._table.draft.item.schema)
         assert sides is not None
         income = self._side("＋", _("收入"), sides[0], sums.income, sums.incomes)
@@ -186,13 +187,13 @@ class _Ledger:
             ComparedLine("＝", _("本月结余"), closing, SourcedFigure(sums.result, _("上面三数加减"))),
         ]
 
-    def _opening(self) -> ComparedLine:
+    def _opening(self, source: str) -> ComparedLine:
         amount, first = self._sums.opening or _ZERO, self._records[0]
         hers = next(self._claimed(Role.OPENING, amount), None)
         if hers is None and first.is_opening and first.has_balance:
             hers = _in_row(amount, first.row + 1)
         last = self._table.last_closings.get(self._sums.names)
-        ours = None if last is None else SourcedFigure(last, _("上期账的结余"))
+        ours = None if last is None else SourcedFigure(last, source)
         if hers is None and last != amount:
             ours = SourcedFigure(amount, _("由表推算"))
         return ComparedLine("", _("上月结余"), hers, ours)

@@ -28,6 +28,7 @@ _POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
 # Our own sentence around the fact ``likely``.
 _GUESS = "guess"
 _POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
+_CELL = re.compile(r"\{([^{}]+)\}")
 _NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
 
 
@@ -99,7 +100,6 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
 
     wording = WORDING.get(finding.code)
     text = re.sub(r"\{(\w+)[^}]*\}", filled, _(wording.message)) if wording else ""
-    text = text.replace(f"「{_OMITTED}」", _("（见原表）"))
     return text if text.strip(_OMITTED) else _("程序提醒过编制的人，请对照原件看一看")
 
 
@@ -116,8 +116,9 @@ def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Itera
 
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
     """Yield what a table's notes say was filled in by rule."""
-    for _code, numbers, text in _parsed(notes, BY_RULE):
+    for _code, numbers, note in _parsed(notes, BY_RULE):
         rows = _("第 {row} 行").format(row=_AND.join(map(str, numbers)))
+        text = _with_cells(note, {})
         yield _("{row}：{request}").format(row=rows, request=text) if numbers else text
 
 
@@ -128,4 +129,8 @@ def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str
 
 
 def _with_cells(text: str, cells: Mapping[str, str]) -> str:
-    return re.sub(r"\{([^{}]+)\}", lambda name: cells.get(name[1]) or _OMITTED, text)
+    """Return a note with its row's cells; a clause whose value was not kept is left out."""
+    text = _CELL.sub(lambda name: name[0] if cells.get(name[1]) else _OMITTED, text)
+    clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("内容（见原表）")))
+    text = "".join(clause for clause in clauses if _OMITTED not in clause).rstrip("，；：")
+    return _CELL.sub(lambda name: cells[name[1]], text) or _("程序提醒过编制的人，请对照原件看一看")

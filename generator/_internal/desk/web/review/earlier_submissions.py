@@ -13,7 +13,10 @@ from generator._internal.desk.submissions.submission_service import (
 )
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.rows.same_day_events import content_of, is_same_event
+from generator._internal.desk.web.table_location import TablePath, is_event
 from generator._internal.messages import _
+from generator._internal.records.stored_files import record_key
 
 
 def paths_of(imported: ImportedUpload) -> set[str]:
@@ -47,6 +50,23 @@ def earlier_notices(context: AppContext, paths: Collection[str]) -> Iterator[str
         for path, title in zip(posting.paths, posting.titles, strict=True):
             if posting.is_open and path in paths:
                 yield text.format(title=title)
+
+
+def returned_before(
+    context: AppContext, submission: Submission, location: TablePath, content: bytes
+) -> tuple[str, bytes] | None:
+    """Return why a table was last returned, and what it held then; None if it was approved since."""
+    path, item = location.display_path, location.item
+    for other in context.submissions():
+        if path not in other.paths or other.name == submission.name or other.moment > submission.moment:
+            continue
+        if other.commit:
+            break
+        if other.state is SubmissionStatus.RETURNED:
+            theirs = content_of(context, other, record_key(path))
+            if not (item.is_document and is_event(item)) or is_same_event(item, content, theirs):
+                return other.answer, theirs
+    return None
 
 
 def period_of(path: str) -> str:

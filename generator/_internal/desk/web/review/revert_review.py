@@ -13,7 +13,7 @@ from generator._internal.desk.web.rows.contacts_view import contact_changes, vil
 from generator._internal.desk.web.table_location import TablePath, parse_table_path
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
 from generator._internal.desk.web.views.questioned_rows import moved_references
-from generator._internal.importer.prove.preview_checks import StagedTable, with_staged
+from generator._internal.importer.prove.preview_checks import with_staged
 from generator._internal.importer.write.later_tables import consequences_of
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -55,7 +55,7 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
                 last = max(lines_of(reverted, location), key=lambda line: line.attempt, default=None)
                 lines = tuple(line for line in reverted.publications if line is not last)
                 reverted = replace(reverted, publications=lines)
-        restored = [_staged(location, base) for location, now, base in own if now != base]
+        restored = [location.staged(base or b"") for location, now, base in own if now != base]
         following = consequences_of(context.package_of(village), restored, snapshot.config, today)
         for carried in following.carried:
             resource, content = carried.resource, carried.content
@@ -84,13 +84,7 @@ def _with_content(package: Package, location: TablePath, content: bytes | None) 
     """Return a village with this content at ``location``, or with nothing there."""
     key = (location.item.name, location.stem)
     others = tuple(resource for resource in package.resources if (resource.item.name, resource.stem) != key)
-    return with_staged(
-        replace(package, resources=others), [_staged(location, content)] if content else [], ()
-    )
-
-
-def _staged(location: TablePath, content: bytes | None) -> StagedTable:
-    return StagedTable(location.item, location.period, location.slug, location.display_path, content or b"")
+    return with_staged(replace(package, resources=others), [location.staged(content)] if content else [], ())
 
 
 def _gone_text(reverted: Package, location: TablePath, *, is_nil: bool) -> str:

@@ -7,10 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 from generator._internal.checks.arithmetic.balances import no_balance_text
-from generator._internal.checks.arithmetic.continuity import Continuity, account_prefix, carried_flows
+from generator._internal.checks.arithmetic.continuity import (
+    Continuity,
+    account_prefix,
+    carried_flows,
+    reaches,
+)
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.check_village import check_village
 from generator._internal.checks.figures import money
@@ -29,6 +34,7 @@ from generator._internal.desk.submissions.submission_message import (
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.review.clerk_reminders import by_rule_in, reminders_in
+from generator._internal.desk.web.review.earlier_submissions import returned_before
 from generator._internal.desk.web.review.list_names import names_text
 from generator._internal.desk.web.review.table_rows import RowCard, row_cards, rows_with_parties
 from generator._internal.desk.web.review.unusual_rows import Unusual, unusual_in
@@ -46,13 +52,12 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package, Publication, Resource
 from generator._internal.records.record_path import parse_record_path
-from generator._internal.site.answers.village_answers import page_lead
-from generator._internal.site.elections.election_view import ElectionView, election_view
 from generator._internal.site.parts.html_tables import heading
 from generator._internal.site.public_table import masked
 from generator._internal.site.village.period.period_page import Equation, period_answer
 from generator._internal.site.village.period.sign_off_lines import posting_text
 from generator._internal.site.village_data import VillageData, village_data
+from generator._internal.tables.cell_findings import HIDDEN
 
 _Notes = Sequence[tuple[str, str]]
 
@@ -65,15 +70,15 @@ class TableReview:
     incomes and expenses. ``errors`` would keep it off that page. ``accounts`` are the sums of each account
     as the sheet has them, transfers included. ``text`` is a whole document, and ``changes`` what a correction
     changes. ``names`` says whether a list's names are displayed. A table ``is_outdated`` once it is approved
-    and has been changed again. ``advice`` is for the reviewer alone. An ``election`` leads with its winners,
-    and its ``sentences`` are only the remarks below them.
+    and has been changed again. ``advice`` is for the reviewer alone. ``page`` is where a document is.
+    ``mended`` is what differs from the version that was ``returned_for`` a reason. A table that merely
+    ``follows`` another has the register's words for that.
     """
 
     title: str
     sentences: tuple[str, ...] = ()
     equations: tuple[Equation, ...] = ()
     counts: tuple[int, ...] = ()
-    election: ElectionView | None = None
     unit: str = ""
     errors: tuple[str, ...] = ()
     checked: tuple[str, ...] = ()
@@ -89,6 +94,10 @@ class TableReview:
     unusual: tuple[Unusual, ...] = ()
     text: TableChanges | None = None
     changes: TableChanges | None = None
+    mended: TableChanges | None = None
+    returned_for: str = ""
+    follows: str = ""
+    page: str = ""
     is_list: bool = False
     is_nil: bool = False
     is_update: bool = False
@@ -99,6 +108,12 @@ class TableReview:
         """Return how many receipts its rows have."""
         return sum(len(row.receipts) for row in self.rows)
 
+    @property
+    def signed_before(self) -> list[Unusual]:
+        """Return those of ``unusual`` that are about rows which a correction leaves as they were."""
+        changed = {row.number for row in self.changes.rows} if self.changes else set()
+        return [one for one in self.unusual if changed and one.row and one.row.number not in changed]
+
 
 def table_reviews(context: AppContext, submission: Submission) -> list[TableReview]:
     """Return each table of a submission; the persons of a list appear only while it waits."""
@@ -106,10 +121,10 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
     config, notes = snapshot.config, context.office.notes_of(submission.name)
     villages: dict[str, VillageData] = {}
     lines: dict[tuple[str, str, str], Publication] = {}
-    versions = context.office.tables_of(submission.name)
+    versions, bases = context.office.tables_of(submission.name), context.office.bases_of(submission.name)
     if submission.state is SubmissionStatus.STALE:
         # The note was true of the base; the changes shown are those from the table as it is now.
-        bases, untrue = context.office.bases_of(submission.name), _("数目没有改，只动了票据")
+        untrue = _("数目没有改，只动了票据")
         for path, now, _ours in versions:
             if now != bases[path]:
                 notes[path] = tuple(note for note in notes.get(path, ()) if note[1] != untrue)
@@ -147,8 +162,14 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
             )
         if not submission.is_open:
             review = replace(review, names="", is_outdated=path in outdated)
-        if after and before is not None and submission.is_open and (before != after or path not in parties):
-            review = replace(review, changes=table_changes(location, before, after, for_reviewer=True))
+        published = before if submission.is_open else bases[path]
+        if after and published is not None and (published != after or path not in parties):
+            review = replace(review, changes=_changes(context, submission, location, published, after))
+        if returned := returned_before(context, submission, location, after):
+            mended = (
+                _changes(context, submission, location, returned[1], after) if after and returned[1] else None
+            )
+            review = replace(review, returned_for=returned[0], mended=mended)
         if after:
             review = _with_subjects(review, location, villages[location.village.slug])
         if path in parties:
@@ -157,16 +178,32 @@ def table_reviews(context: AppContext, submission: Submission) -> list[TableRevi
         line = lines.get((location.village.slug, location.item.name, location.stem))
         # A correction has a line in the register; an added receipt, or a row that corrects nothing, has none.
         is_update = line is None and (
-            (before == after and path in parties)
+            (published == after and path in parties)
             or any(kind == TYPED for kind, _text in notes.get(path, ()))
             or only_adds_receipts(
-                compare_versions(before, after, parse_record_path(path, config).holding(after))
+                compare_versions(published, after, parse_record_path(path, config).holding(after))
             )
         )
-        reviews.append(
-            replace(_with_notes(review, notes.get(path, ())), posting=_posting(line), is_update=is_update)
+        review = replace(
+            _with_notes(review, notes.get(path, ())), posting=_posting(line), is_update=is_update
         )
+        # Only a table that the clerk brought herself has notes.
+        is_carried = notes and path not in notes and published and not location.item.is_document
+        reviews.append(replace(review, follows=line.note) if line and is_carried else review)
     return reviews
+
+
+def _changes(
+    context: AppContext, submission: Submission, location: TablePath, before: bytes, after: bytes
+) -> TableChanges:
+    """Return what changes; once that is decided, without what it may have taken out for being personal."""
+    changes = table_changes(location, before, after, for_reviewer=True)
+    if submission.is_open:
+        return changes
+    if location.item.is_private:
+        return replace(changes, rows=())
+    is_personal = context.hides(context.snapshot())
+    return changes.reworded(lambda _column, text: _(HIDDEN) if is_personal(text) else text)
 
 
 def checked_data(package: Package, config: CountyConfig, today: date) -> VillageData:
@@ -194,8 +231,6 @@ def review_of(
     resource = next(one for one in village.items[item.name] if one.path == location.display_path)
     summary = village.summaries.get(resource.path)
     equations, sentences = period_answer(village, resource)
-    if (election := election_view(village, resource)) and (answer := page_lead(village, resource)):
-        sentences = answer.remarks
     shown = None
     if not item.is_document and (shows_persons or not item.is_private):
         is_masked = item.is_private and item.names_during != "full"
@@ -212,7 +247,6 @@ def review_of(
         () if equations else tuple(one for one in sentences if one != names),
         equations,
         (summary.income_count, summary.expense_count) if summary is not None and has_entries else (),
-        election,
         translate_term(summary.unit) if summary is not None else "",
         tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
         checked=opening.checked,
@@ -228,6 +262,7 @@ def review_of(
             keeps_receipts=village.config.settings.receipts is not None,
         ),
         text=table_changes(location, None, content) if item.is_document else None,
+        page=location.address if item.is_document else "",
         is_list=item.is_private,
     )
 
@@ -257,17 +292,8 @@ def _with_subjects(review: TableReview, location: TablePath, village: VillageDat
         replace(row, cells=tuple((title, shown(title, text)) for title, text in row.cells))
         for row in review.rows
     )
-    changes = review.changes
-    if changes is not None:
-        changed = (
-            replace(
-                row,
-                cells=tuple((title, shown(title, old), shown(title, new)) for title, old, new in row.cells),
-            )
-            for row in changes.rows
-        )
-        changes = replace(changes, rows=tuple(changed))
-    return replace(review, rows=rows, changes=changes)
+    changes, mended = (one.reworded(shown) if one else None for one in (review.changes, review.mended))
+    return replace(review, rows=rows, changes=changes, mended=mended)
 
 
 @frozen
@@ -292,7 +318,7 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
     closings = {flow.series: flow.closing for flow in carried_flows(last)} if last else {}
     flows, title = carried_flows(resource), last.period.title if last else ""
     gaps = tuple(
-        _("{account}上期结余是 {opening}，而最近公开的{period}结余是 {closing}").format(
+        _("{account}上期结余是 {opening}，而{period}的结余是 {closing}").format(
             account=account_prefix(resource, flow),
             opening=money(flow.opening),
             period=title,
@@ -307,7 +333,8 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
         return _Opening((), gaps, (why,))
     if last is not None and no_balance_text(last):
         return _Opening((), gaps, (_("上一期算不出结余，上期结余未核对"),))
-    if last is None or last.period.end != _eve_of(village, resource):
+    nil = {read_stem(line.stem) for line in nil_lines(village.checked_village.package, resource.item.name)}
+    if last is None or not reaches(last.period, resource.period, nil, resource.slug):
         return _Opening((), gaps, (_("没有上一期的账，上期结余未核对"),))
     openings = {flow.series: flow.opening for flow in flows if flow.opening}
     if openings == {series: closing for series, closing in closings.items() if closing}:
@@ -317,16 +344,6 @@ def _continuity(village: VillageData, resource: Resource) -> _Opening:
 
 def _carries_balances(resource: Resource) -> bool:
     return not resource.is_held_back and not resource.is_forgotten and resource.item.has_check(Continuity)
-
-
-def _eve_of(village: VillageData, resource: Resource) -> date:
-    """Return the day before a table's period, or before the periods of 本期无 that lead up to it."""
-    eve = resource.period.start - timedelta(days=1)
-    nil = (read_stem(line.stem)[0] for line in nil_lines(village.checked_village.package, resource.item.name))
-    for period in sorted(nil, key=lambda period: period.end, reverse=True):
-        if period.end == eve:
-            eve = period.start - timedelta(days=1)
-    return eve
 
 
 def _with_notes(review: TableReview, notes: _Notes) -> TableReview:

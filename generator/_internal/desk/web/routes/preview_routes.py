@@ -8,6 +8,7 @@ from __future__ import annotations
 import mimetypes
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
@@ -109,4 +110,7 @@ def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftCh
     if kind == UPLOAD:
         imported = context.read(context.uploads.load(key))
         return changes_of(imported, imported.upload.form), key
-    return changes_of_submission(context, submission_named(context, key)), key
+    submission = submission_named(context, key)
+    changes = changes_of_submission(context, submission)
+    # Its lines of the register say 待审核.
+    return changes if submission.is_open else [replace(change, lines=()) for change in changes], key

@@ -145,7 +145,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
         and not submission.is_request
         and any(notice.is_barred for notice in review_notices(context, submission))
     ):
-        raise GitRefusedError(_("没有通过，原因见上面的说明。请退回。"))
+        raise GitRefusedError(_("没有通过，原因见上面的说明。"))
     sources = context.office.sources_of(submission.name)
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):

@@ -10,6 +10,23 @@
     choice.addEventListener("change", function () { button.click(); });
   });
 
+  // A public page under review loses the site's menus and its 已公开, and is as tall as its text: one page scrolls.
+  document.querySelectorAll("iframe.rv-page").forEach(function (frame) {
+    function fit() {
+      var page = frame.contentDocument, article = page && page.querySelector("article");
+      if (!article || !window.ResizeObserver) return;
+      page.head.appendChild(page.createElement("style")).textContent =
+        ".cw-top, .cw-demo, .md-skip, .md-sidebar, .md-content > nav, footer, article > p > .chip," +
+        " [data-sign-off], [data-sign-off] ~ * { display:none !important } html { overflow-y:hidden }";
+      article.querySelectorAll("a:not([href^='#'])").forEach(function (link) { link.target = "_top"; });
+      new frame.contentWindow.ResizeObserver(function () {
+        frame.style.height = article.getBoundingClientRect().bottom + frame.contentWindow.pageYOffset + 16 + "px";
+      }).observe(article);
+    }
+    frame.addEventListener("load", fit);
+    fit();
+  });
+
   document.querySelectorAll("[data-ask]").forEach(function (button) {
     button.addEventListener("click", function (event) {
       if (!window.confirm(button.dataset.ask)) event.preventDefault();

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from difflib import SequenceMatcher
 
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.table_location import TablePath
@@ -27,6 +29,14 @@ class RowChangeView:
     kind: str
     label: str
     cells: tuple[tuple[str, str, str], ...]
+    number: int = 0  # for a reviewer, its place in the new table
+
+    @staticmethod
+    def clauses(before: str, after: str) -> list[tuple[str, str]]:
+        """Return two texts as pairs of passages, each the same in both or changed; no figure is cut."""
+        old, new = (re.split("(?<=[，；。！？\n])", text) for text in (before, after))
+        steps = SequenceMatcher(None, old, new).get_opcodes()
+        return [("".join(old[start:end]), "".join(new[at:to])) for _kind, start, end, at, to in steps]
 
 
 @frozen
@@ -39,6 +49,16 @@ class TableChanges:
     rows: tuple[RowChangeView, ...]
     left: int
     is_private: bool
+
+    def reworded(self, shown: Callable[[str, str], str]) -> TableChanges:
+        """Return the changes with each text as it is ``shown``, given its column."""
+        rows = (
+            replace(
+                row, cells=tuple((name, shown(name, old), shown(name, new)) for name, old, new in row.cells)
+            )
+            for row in self.rows
+        )
+        return replace(self, rows=tuple(rows))
 
 
 def table_changes(
@@ -64,11 +84,10 @@ def table_changes(
         )
     found = difference(item.schema, old, new, item)
     changes = describe_diff(location.title, location.display_path, item, found)
-    return (
-        replace(changes, rows=tuple(_rows(item, found, shows_lists=True)), left=0)
-        if for_reviewer
-        else changes
-    )
+    if not for_reviewer:
+        return changes
+    numbers = {row: number for number, row in enumerate(new, 1)}
+    return replace(changes, rows=tuple(_rows(item, found, numbers, shows_lists=True)), left=0)
 
 
 def _document_changes(location: TablePath, before: bytes | None, after: bytes) -> TableChanges:
@@ -91,7 +110,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
             for fields in (old, new)
         ]
         diff = difference(schema, tables[0], tables[1])
-        listed = _rows(replace(item, schema=schema), diff)
+        listed = _rows(replace(item, schema=schema), diff, {})
         kind = _WHOLE if is_new else ""
         title = "" if _is_of_articles(schema) else f"{schema.title or list_name} "
         rows += [replace(row, kind=kind or row.kind, label=title + row.label) for row in listed]
@@ -101,7 +120,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
 
 def describe_diff(title: str, display_path: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
     """Return a difference in words."""
-    rows = list(_rows(item, found))
+    rows = list(_rows(item, found, {}))
     phrases = change_counts(found)
     if found.is_reordered:
         phrases.append(_("各行相同，先后不同"))
@@ -122,7 +141,9 @@ def change_counts(diff: RowsDiff) -> list[str]:
     return [text.format(count=len(rows)) for text, rows in texts.items() if rows]
 
 
-def _rows(item: DisclosureItem, diff: RowsDiff, *, shows_lists: bool = False) -> Iterator[RowChangeView]:
+def _rows(
+    item: DisclosureItem, diff: RowsDiff, numbers: Mapping[Row, int], *, shows_lists: bool = False
+) -> Iterator[RowChangeView]:
     names = [column.name for column in item.schema.fields]
     is_shown = shows_lists or not item.is_private
     for before, after in diff.changed:
@@ -131,12 +152,12 @@ def _rows(item: DisclosureItem, diff: RowsDiff, *, shows_lists: bool = False) ->
             for name, old, new in zip(names, before, after, strict=True)
             if old != new
         )
-        yield RowChangeView("changed", _label(item, names, after, with_subject=shows_lists), cells)
+        label = _label(item, names, after, with_subject=shows_lists)
+        yield RowChangeView("changed", label, cells, numbers.get(after, 0))
     for kind, rows in (("added", diff.added), ("removed", diff.removed)):
         for row in rows:
-            yield RowChangeView(
-                kind, _label(item, names, row), _all_cells(item, names, row, kind) if is_shown else ()
-            )
+            cells = _all_cells(item, names, row, kind) if is_shown else ()
+            yield RowChangeView(kind, _label(item, names, row), cells, numbers.get(row, 0))
 
 
 def _changed_cell(item: DisclosureItem, name: str, old: str, new: str) -> tuple[str, str, str]:

@@ -6,15 +6,16 @@ from collections.abc import Iterator
 
 from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.succession import outside_text
-from generator._internal.desk.submissions.submission_service import Submission
+from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
 from generator._internal.desk.web.review.earlier_submissions import earlier_notices, paths_of, rival_notices
 from generator._internal.desk.web.views.questioned_rows import questioned_rows
-from generator._internal.desk.web.views.submission_view import changes_of_submission
+from generator._internal.desk.web.views.submission_view import changes_of_submission, submission_slug
 from generator._internal.desk.web.views.upload_view import CATEGORY_DOUBTS
+from generator._internal.importer.prove.preview_checks import with_staged
 from generator._internal.importer.write.later_tables import BrokenTable, broken_by
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
@@ -38,6 +39,7 @@ class OtherTableNotice:
 
     text: str
     is_barred: bool = False
+    first: str = ""  # the short name of the submission to be decided before this one
 
 
 def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
@@ -93,7 +95,8 @@ def nil_notices(context: AppContext, change: DraftChange) -> list[OtherTableNoti
 
 def _broken(context: AppContext, change: DraftChange) -> list[BrokenTable]:
     snapshot = context.snapshot()
-    package, checked = context.package_of(change.village), context.checked_with(change).package
+    package = with_staged(context.package_of(change.village), change.waiting, ())
+    checked = context.checked_with(change).package
     return broken_by(package, change.tables, snapshot.config, context.day(snapshot), change.lines, checked)
 
 
@@ -111,7 +114,7 @@ def _nil_text(broken: BrokenTable) -> str:
 
 
 def review_notices(context: AppContext, submission: Submission) -> list[OtherTableNotice]:
-    """Return notices on a submission's recomputed tables, and on those that its approval would break.
+    """Return notices on what a submission has to wait for, and on the tables that it would break.
 
     It is checked against today's records: a later month may have been approved since it was submitted.
     """
@@ -122,14 +125,8 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
         text = _("「{title}」换掉了{role}先交的内容：{changes}。请问清哪个对。")
         notices.append(OtherTableNotice(text.format(title=one.title, role=one.role, changes=changes)))
     for change in changes_of_submission(context, submission):
-        titles = {(table.item.name, table.period): table.item.title for table in change.tables}
-        notices += [
-            OtherTableNotice(_("「{title}」：{note}").format(title=f"{period.title} {title}", note=line.note))
-            for line in change.lines
-            for (item, period), title in titles.items()
-            if (line.item, line.stem) == (item, period.text) and line.note not in ("", submission.reason)
-        ]
         package = context.package_of(change.village)
+        notices += _order_notices(context, submission, package)
         notices += _period_notices(context, change, package)
         notices += map(OtherTableNotice, questioned_rows(package, change.tables))
         for broken in _broken(context, change):
@@ -142,6 +139,26 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
                 ).format(title=broken.resource.title, problem=broken.finding.message)
             notices.append(OtherTableNotice(text, broken.is_same_item))
     return notices
+
+
+def _order_notices(context: AppContext, submission: Submission, package: Package) -> list[OtherTableNotice]:
+    """Return the bar on a month while an earlier one waits, or has left a gap by not being approved."""
+    months = context.months()
+    if waiting := list(months.before(submission.paths)):
+        other, _village, tables = min(waiting, key=lambda found: found[2][0].period.start)
+        text = _("{period}的账还在等审核。这一份接着它算，那一份通过了，这一份才能通过。")
+        return [
+            OtherTableNotice(text.format(period=tables[0].period.title), True, submission_slug(other.name))
+        ]
+    unapproved = (one for one in context.submissions() if one.state is not SubmissionStatus.LANDED)
+    since = (one for one in unapproved if one.moment >= submission.moment)
+    for _other, _village, (*_earlier, table) in months.before(submission.paths, since):
+        settled = {one.period for one in package.of_item(table.item.name)}
+        settled |= {read_stem(line.stem)[0] for line in nil_lines(package, table.item.name)}
+        if table.period not in settled:
+            text = _("这一份接着{period}的账算，那一份却没有公开。请等它重新交来、通过，或者把这一份也退回。")
+            return [OtherTableNotice(text.format(period=table.period.title), True)]
+    return []
 
 
 def _period_notices(context: AppContext, change: DraftChange, package: Package) -> Iterator[OtherTableNotice]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Container
+from dataclasses import replace
 
 from flask import flash
 
@@ -118,14 +119,14 @@ def changes_of_submission(context: AppContext, submission: Submission) -> tuple[
         _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
         if after:
             words = () if tables else context.office.words_of(submission.name, location.village.folder)
-            tables.append(
-                StagedTable(location.item, location.period, location.slug, display_path, after, words)
-            )
+            tables.append(replace(location.staged(after), words=words))
         if display_path in registers:
             cells = dict(zip(columns, csv_cells(registers[display_path]), strict=False))
             lines.append(open_line(location.item.name, location.stem, cells))
+    waiting = context.months().tables_before(submission.paths) if submission.is_open else {}
     return tuple(
-        DraftChange(village, tuple(tables), tuple(lines)) for village, tables, lines in grouped.values()
+        DraftChange(village, tuple(tables), tuple(lines), waiting.get(village, ()))
+        for village, tables, lines in grouped.values()
     )
 
 

@@ -1,0 +1,106 @@
+"""A month is checked against the one that waits before it, and does not go out ahead of it."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+import pytest
+
+from tests.support.desk.clerks import (
+    EXPENSE,
+    INCOME,
+    OPENING,
+    TITLE,
+    Clerk,
+    enrolled,
+    hand_in,
+    ledger,
+    reviewed,
+    work_of,
+)
+
+DEARER = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18"))
+NO_BALANCES = (
+    "青石村2026年11月财务收支公开表\n日期,摘要,主体,账户,收入,支出\n"
+    "2026-11-06,付电费,村集体,银行,,50.00\n,合计,,,,50.00\n"
+).encode()
+
+
+def november(opening: str = "614703.18") -> bytes:
+    row = f"001,2026-11-01,,上月结转,村集体,银行,上月结转,,,{opening},"
+    paid = f"002,2026-11-06,记-001,付电费,村集体,银行,水电费,,50.00,{Decimal(opening) - 50},"
+    return ledger(row, paid, title=TITLE.replace("10月", "11月"))
+
+
+def submit(clerk: Clerk, sheet: bytes, **form: str) -> str:
+    return clerk.follow(hand_in(clerk, clerk.put_in("账.csv", sheet), **form)).onward
+
+
+@pytest.fixture
+def october(clerk: Clerk) -> str:
+    enrolled(clerk)
+    return submit(clerk, ledger())
+
+
+def test_an_open_draft_agrees_with_the_month_before_once_that_is_handed_in(clerk):
+    draft = clerk.put_in("账.csv", november())
+    assert "上月结余差 1,800.00 元" in draft.text
+
+    submit(clerk, ledger())
+
+    text = clerk.get(work_of(draft)).text
+    assert ("上月结余差" in text, "614,703.18 上期账，待审核" in text) == (False, True)
+
+
+def test_an_opening_that_contradicts_the_waiting_month_cannot_be_handed_in(clerk, october):
+    draft = clerk.put_in("账.csv", november("612903.18"))
+
+    assert "614,703.18" in draft.text
+    assert not clerk.get(f"{work_of(draft)}/submit").has_field("role")
+
+
+def test_months_are_approved_in_their_order(clerk, october):
+    later = submit(clerk, november())
+
+    refused = reviewed(clerk, later)
+
+    assert (refused.status, f'href="{october}"' in refused.html) == (409, True)
+    assert "2026年10月的账还在等审核" in refused.text
+    assert [reviewed(clerk, one).status for one in (october, later)] == [302, 302]
+
+
+def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):
+    later = submit(clerk, november())
+    clerk.post(f"/done/{october[-16:]}/undo", {"role": "报账员", "reason": "摘要要改"})
+
+    assert "那一份却没有公开" in reviewed(clerk, later).text
+
+    again = submit(clerk, ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")))
+    assert [reviewed(clerk, one).status for one in (again, later)] == [302, 302]
+
+
+@pytest.mark.parametrize("sheet", [november(), NO_BALANCES], ids=["stated", "carried over"])
+def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk, october, sheet):
+    later = submit(clerk, sheet)
+    reviewed(clerk, october, act="return", reason="金额不对")
+    assert reviewed(clerk, later).status == 409
+
+    assert reviewed(clerk, submit(clerk, DEARER)).status == 302
+
+    refused = reviewed(clerk, later)
+    assert (refused.status, "会接不上" in refused.text) == (409, True)
+
+
+@pytest.mark.parametrize(
+    ("correction", "opening", "status"),
+    [
+        (DEARER, "614603.18", 409),
+        (ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")), "614703.18", 302),
+    ],
+    ids=["an amount", "a word"],
+)
+def test_a_correction_goes_first_only_if_it_moves_the_balance(clerk, october, correction, opening, status):
+    reviewed(clerk, october)
+    submit(clerk, correction, reason="抄错")
+
+    assert reviewed(clerk, submit(clerk, november(opening))).status == status
