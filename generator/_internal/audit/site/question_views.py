@@ -26,7 +26,7 @@ from generator._internal.audit.site.worklist_views import (
     RowView,
     StepView,
 )
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages.translate import N_, _, desk_term
 from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
@@ -148,7 +148,7 @@ class QuestionViews:
                 RowView(
                     f"{name}-{number}",
                     self._row_title(question, row),
-                    [(translate_term(column), text) for column, text in row.cells],
+                    [(desk_term(column), text) for column, text in row.cells],
                     "" if is_for_village else row.file,
                     [self._receipt(question, sha256) for sha256 in row.receipts],
                     self._to.row(row) if row.is_in_table and not is_for_village else "",

@@ -13,6 +13,7 @@ from generator._internal.desk.submissions.submission_message import BY_RULE, REM
 from generator._internal.desk.web.import_cache import ImportedUpload
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import WORDING, _
+from generator._internal.messages.translate import desk_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import Table
@@ -95,7 +96,7 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
         parts = str(finding.facts.get("likely") if placeholder[1] == _GUESS else value).split(_AND)
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
         if value and (is_position or all(part in columns for part in parts)):
-            return value
+            return desk_term(value)
         return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
 
     wording = WORDING.get(finding.code)

@@ -10,8 +10,8 @@
     choice.addEventListener("change", function () { button.click(); });
   });
 
-  // A public page under review loses the site's menus and its 已公开, and is as tall as its text: one page scrolls.
-  document.querySelectorAll("iframe.rv-page").forEach(function (frame) {
+  // An embedded public page loses the site's menus and its 已公开, and is as tall as its text: one page scrolls.
+  document.querySelectorAll("iframe.public-page").forEach(function (frame) {
     function fit() {
       var page = frame.contentDocument, article = page && page.querySelector("article");
       if (!article || !window.ResizeObserver) return;
