@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from random import Random
 
 from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
@@ -11,7 +12,9 @@ from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,
+    TARGET,
     Page,
+    git,
     hand_in,
     in_county,
     lean_git_county,
@@ -21,6 +24,7 @@ from tests.support.desk.clerks import (
 )
 from tests.support.desk.documents import filled, framed, shown_fields
 from tests.support.desk.receipts import attach
+from tests.support.privacy.generators import mobile
 from tests.support.sample import AS_OF
 
 LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
@@ -226,3 +230,17 @@ def test_an_approved_correction_still_shows_its_change_and_no_return_from_before
 
     assert re.search("已经审核通过.*修水渠 支出： 1200.00 → 1300.00.*这一份里写的是", text)
     assert "请再核对" not in text
+
+
+def test_a_personal_number_that_a_correction_took_out_is_not_shown_after_approval(desk, county):
+    clerk, supervisor, number = desk.person("clerk"), desk.person("supervisor"), mobile(Random(1))
+    leaked = ledger(OPENING, INCOME, f"{EXPENSE}电话{number}").decode("gbk").partition("\n")[2]
+    (county / TARGET).write_text(leaked, "utf-8")
+    git(county, "add", "--all")
+    git(county, "commit", "--quiet", "--message=十月")
+    address = hand_in(clerk, clerk.put_in("账.csv", ledger()), reason="删去号码").onward
+    assert supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).status == 302
+
+    text = supervisor.get(address).text
+
+    assert ("修水渠 备注：" in text, number in text) == (True, False)
