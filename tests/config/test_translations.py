@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 import subprocess
 import sys
 from pathlib import Path
@@ -9,10 +10,11 @@ from pathlib import Path
 import pytest
 
 from generator._internal.config.translations import load_language, load_languages, placeholder_problem
-from generator._internal.messages import _, ngettext, translate_term, use_language
-from generator._internal.messages.translate import lazy_messages, translate_again
+from generator._internal.messages import _, for_user, ngettext, translate_term, use_language
+from generator._internal.messages.translate import lazy_messages, translate_again, user_reads
 from generator._internal.model.finding import SetupError
 from generator._internal.model.period import Period
+from generator._internal.system import parallel_map
 
 HEAD = 'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=utf-8\\n"\n'
 
@@ -167,3 +169,21 @@ def test_a_cached_text_of_one_language_never_appears_in_another(tmp_path: Path):
     assert period.title == "2026年3月"
     with use_language(load_language(tmp_path, "en")):
         assert translate_again(remembered) == "March 2026"
+
+
+def test_a_text_stays_chinese_until_it_is_printed_and_pickles_only_what_it_shows(tmp_path: Path):
+    with user_reads(load_language(tmp_path, "en")):
+        text = "  " + ngettext("改动 {count} 行", 2).format(count=2, hidden="13812345678")
+        pickled = pickle.dumps(text)
+
+        assert text == f"{text}" == "  改动 2 行"
+        assert for_user(pickle.loads(pickled)) == "  2 rows changed"
+        assert b"13812345678" not in pickled
+
+
+def test_a_spawned_worker_s_texts_are_printed_in_the_user_s_language(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    monkeypatch.setattr(parallel_map, "_MANY", 0)
+    with user_reads(load_language(tmp_path, "en")):
+        assert list(map(for_user, parallel_map.parallel_map(_, ["错误"] * 5, workers=2))) == ["Error"] * 5

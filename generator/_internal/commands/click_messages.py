@@ -73,6 +73,7 @@ def translated_command(command: click.Command) -> click.Command:
     """Return a copy of ``command`` with its help in the user's language."""
     shown = copy(command)
     shown.params = list(map(copy, command.params))
+    vars(shown)["_help_option"] = None  # click keeps it, in the language of an earlier run
     shown.epilog = "For English, add --lang en or set CUNWU_LANG=en."
     shown.options_metavar = N_("[选项]")
     if isinstance(shown, click.Group):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from generator._internal.config.county_config import CountyConfig
@@ -30,6 +31,7 @@ class SourceLines:
 
     def __init__(self, config: CountyConfig, read: Callable[[Path], bytes] = Path.read_bytes) -> None:
         self._config, self._read, self._count = config, read, 0
+        self._headed: dict[Place, Place] = {}
         setup = (config.root / SETTINGS, *sorted(config.root.glob(f"{SCHEMAS}*.yaml")))
         self._folders = PublicFolders((config.display_path(path), path.read_bytes()) for path in setup)
 
@@ -42,9 +44,13 @@ class SourceLines:
             return {}
         text = self._public_text(file)
         if format_of(file) == "csv":
-            return _table_lines(text, places, Vocabulary(subject.schema))
+            return _table_lines(text, places, Vocabulary(subject.schema), self._headed)
         lines = dict(enumerate(text.split("\n"), 1))
         return {one: _document_line(lines.get(one.line or 0, ""), one) for one in places}
+
+    def as_headed(self, finding: Finding) -> Finding:
+        """Return a finding that ``of`` has quoted, with its column named as an English table heads it."""
+        return replace(finding, place=self._headed.get(finding.place, finding.place))
 
     def _public_text(self, file: str) -> str:
         path = (self._config.root / file).resolve()
@@ -58,7 +64,9 @@ class SourceLines:
         return decode_or_none(content) or ""
 
 
-def _table_lines(text: str, places: Sequence[Place], vocabulary: Vocabulary) -> dict[Place, list[str]]:
+def _table_lines(
+    text: str, places: Sequence[Place], vocabulary: Vocabulary, headed: dict[Place, Place]
+) -> dict[Place, list[str]]:
     separator, rows, heading = split_table(text) or (",", [], -1)
     fields = list(map(vocabulary.field_called, rows[heading])) if heading >= 0 else []
     if not any(fields):  # it may be anything, also a list of persons
@@ -73,6 +81,9 @@ def _table_lines(text: str, places: Sequence[Place], vocabulary: Vocabulary) -> 
             spans = dict(zip(names, (one.span(1) for one in cell.finditer(line + separator)), strict=False))
             column = place.column or ""
             quoted[place] = _marked(line, place, spans.get(column) if names.count(column) == 1 else None)
+            if column in names and (label := rows[heading][names.index(column)].strip()).isascii():
+                headed[place] = replace(place, column=label)
+                quoted[headed[place]] = quoted[place]
     return quoted
 
 

@@ -223,7 +223,7 @@ def print_report(report: BuildReport, seconds: float, root: Path | None = None) 
     sources = SourceLines(load_county(root)[0]) if root and report.errors else None
     for file, findings in by_file((*report.errors, *report.reminders)):
         quoted = sources.of(file, findings) if sources else {}
-        for finding in findings:
+        for finding in map(sources.as_headed, findings) if sources else findings:
             for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
                 warn(line)
     if report.warnings:

@@ -246,7 +246,8 @@ def report_parts(
         limit = None if shows_all else SHOWN_ALIKE
         rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --all 全部列出")
         for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
-            lines = finding_lines(found, rest, limit, sources.of(file, found) if sources else None)
+            quoted = sources.of(file, found) if sources else None
+            lines = finding_lines(map(sources.as_headed, found) if sources else found, rest, limit, quoted)
             yield "".join(f"{line}\n" for line in (file, *lines))
         yield f"{summary}\n"
 

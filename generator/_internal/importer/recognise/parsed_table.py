@@ -20,7 +20,7 @@ from generator._internal.importer.recognise.filling.number_records import (
     numbered_records,
 )
 from generator._internal.importer.recognise.identity.table_identity import CountyIndex, GivenIdentity
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field, TableSchema
 from generator._internal.model.period import Period, stem_of
@@ -146,7 +146,8 @@ def drafts_of(
     if numbered is not None:
         code = "sheet-renumbered" if digits_asked(numbered) else "sheet-numbers-open"
         code = "sheet-numbered" if plan.numbered is not None else code
-        findings.append(reporter.finding(code, column=numbered.name))
+        name = numbered.name if plan.numbered is None else translate_term(numbered.name)
+        findings.append(reporter.finding(code, column=name))
     shared = tuple(findings)
     for number, ((slug, text), records) in enumerate(groups.items()):
         group = records

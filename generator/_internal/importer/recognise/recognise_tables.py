@@ -37,7 +37,7 @@ from generator._internal.importer.recognise.identity.table_period import require
 from generator._internal.importer.recognise.import_context import ImportContext, SheetContext
 from generator._internal.importer.recognise.parsed_table import ParsedTable
 from generator._internal.importer.recognise.skipped_sheets import reason_to_pass, row_of_nothing
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.village import Village
 from generator._internal.records.guest_tables import has_guest_shape
 from generator._internal.system.lazy_regex import lazy_regex
@@ -86,7 +86,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
-        likely = _("、").join(likely_items(county_index, grid, village)) or _("看不出来")
+        likely = _("、").join(map(translate_term, likely_items(county_index, grid, village))) or _("看不出来")
         facts: dict[str, Any] = {"items": likely, **error.facts}
         result.findings.append(sheet.reporter.finding(error.code, **facts))
         return

@@ -18,7 +18,7 @@ from generator._internal.git.purge.purge_record import (
 from generator._internal.git.run_git import git_output
 from generator._internal.git.ssh_signatures import verify_signature
 from generator._internal.history.county_erasures import county_erasures
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.log_signatures import NAMESPACE, LogSignature, read_signatures
@@ -130,9 +130,9 @@ def report_purges(
             names = (
                 author.partition(":")[2] for authors in entry.by.values() for author in authors.split(",")
             )
-            signers = "".join(f"（{name}）" for name in dict.fromkeys(names) if name)
+            signers = [_("（{place}）").format(place=name) for name in dict.fromkeys(names) if name]
             message = sentences[entry.kind].format(number=entry.number)
-            report(" ".join(f"{message}{signers} {printable(entry.reason)}".split()))
+            report(join_texts(" ", (join_texts("", (message, *signers)), *printable(entry.reason).split())))
     logged = {entry.record for entry in entries}
     unlogged = (note.path for note in county_erasures(root, private) if entries and note.digest not in logged)
     for path in dict.fromkeys(unlogged):

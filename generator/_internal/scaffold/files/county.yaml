@@ -13,8 +13,6 @@ receipts: receipts
 disclosure_start: "@start@"
 # 网站的地址：二维码、张贴页和搜索引擎用。不写就用 mkdocs.yml 里的，再没有就用服务器或 Pages 的。
 # site_url: https://cunwu.example.gov.cn/
-# 网页的语言，主要的写在前面。
-# languages: [zh-Hans, en]
 # 没有省级规定时，页面上写「建议公开日」：期末后多少天。
 suggested_days: "15"
 # 每份记录要不要登记谁审核、哪天张贴（cunwu register 或填报台）。要就写 required，没有登记的会提醒。
