@@ -66,7 +66,7 @@ def tables(person: Clerk, query: str) -> list[str]:
 
 def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(desk: Desk):
     clerk, supervisor, auditor = map(desk.person, ("clerk", "supervisor", "auditor"))
-    approve(clerk, supervisor, 368)
+    first = approve(clerk, supervisor, 368)
     address = approve(clerk, supervisor, 386, reason="抄错了")
 
     row = auditor.get(f"{OCTOBER}/002")
@@ -74,7 +74,8 @@ def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(desk: 
     assert re.search(r"甲文具店.*支出 368(\.00)? → 386(\.00)? 原因：抄错了", row.text)
     assert f'{address}/original">原表' in row.html
     assert f'{OCTOBER}/002"' in auditor.get(f"{address}/rows").html
-    for page in (f"{address}/rows", f"{address}/original"):
+    assert re.findall(r'"/done/(\w{16})"', auditor.get("/done?corrected=on").html) == [address[-16:]]
+    for page in (f"{first}/rows", f"{address}/rows", f"{address}/original"):
         assert ["甲文具店" in one.get(page).text for one in (auditor, supervisor, clerk)] == [
             True,
             False,
@@ -114,6 +115,23 @@ def test_a_question_follows_its_row_through_corrections_and_passes_to_no_other(d
     assert "发票呢" in auditor.get(asked).text
 
 
+def test_a_question_follows_its_row_in_a_sheet_that_was_committed_as_typed(desk: Desk, county: Path):
+    def commit(*rows: str) -> None:
+        (county / TARGET).write_text(
+            "\n".join(("日期,摘要,收入,支出,主体,账户", *(f"{row},村集体,银行" for row in rows))), "gbk"
+        )
+        git(county, "add", "--all")
+        git(county, "commit", "--quiet", "--message=照凭证改")
+
+    commit("2026/10/9,买纸,,368")
+    auditor = desk.person("auditor")
+    send(auditor, re.findall(rf"{OCTOBER}/\w+", auditor.get(OCTOBER).html)[-1], "发票呢")
+
+    commit("2026/10/3,交电费,,90", "2026/10/9,买纸,,386")
+
+    assert picked(county) == [("386.00", "asked")]
+
+
 def test_a_list_whose_display_has_ended_shows_figures_and_no_person(desk: Desk, county: Path):
     auditor = desk.person("auditor")
     listed = min(county.glob("content_private/*/qingshi/subsidy/*.csv"))
@@ -141,8 +159,8 @@ def test_published_tables_are_filtered_within_the_auditors_places(desk: Desk, co
     assert tables(auditor, "village=zhuyuan&item=finance&period=2026-08") == ["zhuyuan/finance/2026-08"]
     assert tables(auditor, "period=<b>") == []
     assert {table.split("/")[0] for table in tables(neighbour, "")} == {"zhuyuan"}
-    assert auditor.get(f"/records?reference={SENTENCE}").onward == "/records/qingshi/finance/2026-09/006"
-    assert "没有找到" in neighbour.get(f"/records?reference={SENTENCE}").text
+    assert auditor.post("/records", {"reference": SENTENCE}).onward == "/records/qingshi/finance/2026-09/006"
+    assert "没有找到" in neighbour.post("/records", {"reference": SENTENCE}).text
 
 
 @pytest.mark.parametrize(

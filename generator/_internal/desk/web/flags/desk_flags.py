@@ -96,7 +96,7 @@ class DeskFlags:
     def records(
         self, villages: Iterable[Village], snapshot: CountySnapshot, day: date, check: _Check
     ) -> list[tuple[RecordPath, bool]]:
-        """Return the villages' records, each with whether it was corrected."""
+        """Return the villages' records, each with whether it was changed after publication."""
         standing, found = self._now(snapshot, day), []
         for village in villages:
             self._examined(village, snapshot, day, check, standing)
@@ -130,8 +130,7 @@ class DeskFlags:
 
         def make() -> ExaminedVillage:
             books = standing.books(check(village, snapshot, day))
-            changes = (one for one in books.corrections.entries if not (one.is_update or one.adds_receipts))
-            corrected = {one.path for one in changes if not one.follows}
+            corrected = {one.path for one in books.corrections.entries}
             paths = (one.path for one in books.package.resources if not one.is_held_back)
             self._records[village.slug] = [(parse_record_path(p, config), p in corrected) for p in paths]
             return examine(books)

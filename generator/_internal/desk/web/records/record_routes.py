@@ -9,6 +9,7 @@ from generator._internal.audit.flags.flag_log import StepKind, read_flag_log
 from generator._internal.audit.site.worklist import Question
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.flags.flag_routes import note_step, step_form, version_of, village_named
+from generator._internal.desk.web.form_input import text_field
 from generator._internal.desk.web.records.opened_record import OpenedRecord, open_record
 from generator._internal.desk.web.records.record_filter import filtered
 from generator._internal.desk.web.review.evidence_routes import original_of
@@ -21,13 +22,14 @@ from generator._internal.records.receipt_store import look_up, store_of
 records = Blueprint("records", __name__)
 
 
-@records.get("/records")
+# A villager's words are posted, so that they stand in no log of addresses.
+@records.route("/records", methods=["GET", "POST"])
 def show() -> str | AnyResponse:
     """Return the published tables, newest first; or go to the row that a pasted ``reference`` names."""
     context = current_context()
     snapshot = context.snapshot()
     villages = snapshot.county.villages
-    if found := referred_row(request.args.get("reference", ""), villages, context.package_of):
+    if found := referred_row(text_field(request.form, "reference", 600), villages, context.package_of):
         resource, key = found
         if not key and not resource.item.is_document:
             flash(_("找到了这张表，看不出问的是哪一行。"))

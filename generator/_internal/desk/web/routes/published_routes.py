@@ -45,6 +45,7 @@ from generator._internal.desk.web.form_input import (
     parse_submission_form,
     text_field,
 )
+from generator._internal.desk.web.records.record_filter import filtered
 from generator._internal.desk.web.review.request_page import posting_notices, request_page
 from generator._internal.desk.web.routes.home_routes import download
 from generator._internal.desk.web.routes.review_routes import decide, show_signed
@@ -55,6 +56,7 @@ from generator._internal.desk.web.views.submission_view import (
     tell_of_included,
 )
 from generator._internal.messages import _
+from generator._internal.records.record_path import parse_record_path
 from generator._internal.site.mkdocs.theme_folder import PACKAGE_THEME
 
 done = Blueprint("done", __name__)
@@ -69,7 +71,11 @@ def show() -> str:
 
 def _list_page(problem: str = "") -> str:
     context = current_context()
-    submissions = [(submission_slug(entry.name), entry) for entry in context.submissions()]
+    snapshot = context.snapshot()
+    paths = ((one, path) for one in context.submissions() for path in one.paths)
+    entries = [(one, parse_record_path(path, snapshot.config), bool(one.reason)) for one, path in paths]
+    wanted, choices = filtered(entries, snapshot)
+    submissions = [(submission_slug(entry.name), entry) for entry in wanted]
     unsent = None if context.county_desk else context.office.unsent()
     landed = [pair for pair in submissions if pair[1].state is SubmissionStatus.LANDED]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
@@ -78,6 +84,7 @@ def _list_page(problem: str = "") -> str:
         "done.html.j2",
         lags={name: proof and revert_lag(context, entry, proof) for name, entry in submissions},
         landed=landed,
+        choices=choices,
         others=[pair for pair in submissions if pair[1].state in closed],
         bundles=sorted((path.name for path in _bundles()), reverse=True),
         has_remote=unsent is not None,
