@@ -3,42 +3,19 @@
 from __future__ import annotations
 
 import re
-import socket
 import subprocess
 import sys
-import time
-import urllib.request
 from pathlib import Path
 
 import pytest
 
+from tests.support.browser.web_servers import free_port
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed
 from tests.support.desk.running import running
+from tests.support.previews import wait_for
 
 LEDGER = "content/qingxi/qingshi/finance/2026-03.csv"
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
-def wait_for(url: str, text: str, seconds: float = 40) -> str:
-    """Return the page at ``url`` once it holds ``text``; fail when it does not in time."""
-    deadline = time.monotonic() + seconds
-    page = ""
-    while time.monotonic() < deadline:
-        try:
-            with urllib.request.urlopen(url, timeout=5) as answer:
-                page = answer.read().decode("utf-8")
-        except OSError:
-            page = ""
-        if text in page:
-            return page
-        time.sleep(0.1)
-    raise AssertionError(f"{url} never showed {text!r}")
 
 
 def test_a_saved_row_is_on_the_page_without_a_restart(small):

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 
+from tests.support.git.repositories import Repo
 from tests.support.manual.blocks import Reader, blocks_of
 from tests.support.receipts import photograph
+from tests.support.wheel import copy_source, install_program
 
 
 def texts(page: str, language: str) -> list[str]:
@@ -24,7 +27,8 @@ def test_the_tutorial_publishes_four_subjects_and_an_auditor_finds_its_correctio
     said = follow(reader, "tutorial")
 
     (shown,) = texts("tutorial", "text")
-    assert shown in said
+    assert shown in said and "3 | 2026-10-08,收鱼塘承包费,8OOO," in said
+    assert "56,800" in reader.previewed
     for address, words in {
         "finance/2026-10": "57,700",
         "corrections": "金额抄错了",
@@ -41,10 +45,43 @@ def test_the_tutorial_publishes_four_subjects_and_an_auditor_finds_its_correctio
     assert (tmp_path / "分析/county.sqlite").is_file()
 
 
-def test_the_readme_and_the_english_tutorial_show_the_same_steps():
-    assert texts("tutorial.en", "sh") == texts("tutorial", "sh")
-    assert texts("README", "sh")[1:] == texts("tutorial", "sh")[:3]
-    assert texts("README", "text") == texts("tutorial.en", "text") == texts("tutorial", "text")
+def test_the_readme_shows_only_steps_of_the_tutorials():
+    taught = "".join(block.text for page in ("tutorial", "tutorial.en") for block in blocks_of(page))
+    shown = "".join((*texts("README", "sh")[1:], *texts("README", "text")))
+
+    assert set(shown.splitlines()) <= set(taught.splitlines())
+
+
+@pytest.fixture
+def installed_from_git(tmp_path: Path) -> Path:
+    copy_source(tmp_path / "source")
+    Repo(tmp_path / "source").commit("源代码")
+    return install_program(tmp_path, f"git+{(tmp_path / 'source').as_uri()}")
+
+
+@pytest.mark.usefixtures("system_tools")
+@pytest.mark.parametrize("program", ["installed", "installed_from_git"], ids=["wheel", "git"])
+def test_the_english_tutorial_works_outside_the_checkout_without_chinese(
+    tmp_path: Path, request: pytest.FixtureRequest, program: str
+):
+    reader = Reader(tmp_path, program=request.getfixturevalue(program))
+
+    steps = [reader.follow(block) for block in blocks_of("tutorial.en") if block.language == "sh"]
+
+    said = "".join(step.stdout + step.stderr for step in steps)
+    assert "56,800" in reader.previewed and "3 | 2026-10-08,Fish pond rent,8OOO," in said
+    for address, words in {
+        "finance/2026-10": "57,700",
+        "corrections": "Digits were swapped",
+        "election/2026-09-20": "Zhou Jia",
+        "village_rules/2026": "Do not dump rubbish",
+        "subsidy/2026Q3*": "Zhang Jia",
+    }.items():
+        (page,) = tmp_path.glob(f"www/current/en/qingshi/{address}/index.html")
+        assert words in page.read_text("utf-8")
+    assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in said
+    assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", said) == []
+    assert texts("tutorial.en", "text")[0] in said
 
 
 @pytest.mark.soak

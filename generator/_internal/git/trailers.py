@@ -10,15 +10,17 @@ from generator._internal.model.frozen import frozen
 
 REASON, REVIEWED, PREPARED, WITHDRAWN = "更正原因", "审核", "编制", "撤回原因"
 ALSO_PREPARED = "合编"
+_ENGLISH_REASON = "Correction-Reason"
 _FIELDS = {
     REASON: "reason",
+    _ENGLISH_REASON: "reason",
     REVIEWED: "reviewed",
     PREPARED: "prepared",
     WITHDRAWN: "withdrawn",
     ALSO_PREPARED: "also_prepared",
 }
 # A code host lists the subjects of squashed commits with bullets.
-_LINE = re.compile(rf"\s*(?:[*-] +(?={REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
+_LINE = re.compile(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
 _ADDRESS = re.compile(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 

@@ -10,7 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator._internal.site.mkdocs.manual import CHAPTERS, source_of
+from tests.support.browser.web_servers import free_port
 from tests.support.git.repositories import left_alone
+from tests.support.previews import wait_for
 from tests.support.wheel import without_source
 
 ROOT = Path(__file__).parents[3]
@@ -18,6 +20,7 @@ README = ROOT / "README.md"
 PAGES: Mapping[str, Path] = {"README": README} | {name: source_of(name) for name in CHAPTERS}
 _FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _FILE = re.compile(r"# ((?:schemas|site_config|content)/\S+)\n")
+_SERVE = "cunwu serve\n"
 # Behind a block, where it came to stand, for the next one to start from.
 _WHERE = '\nprintf "%s" "$PWD" >"$BLOCK_ENDED_IN"\n'
 
@@ -59,6 +62,7 @@ class Reader:
     ) -> None:
         self.home = self.folder = folder
         self.elsewhere = elsewhere or {}
+        self.previewed = ""
         programs = Path(program or sys.executable).parent
         around = without_source() if program else left_alone()
         self.environment = around | {
@@ -77,10 +81,30 @@ class Reader:
         if block.language == "yaml" and file is not None:
             (self.folder / file[1]).write_text(text, encoding="utf-8")
             return subprocess.CompletedProcess([], 0, "", "")
-        done = self.run(text)
+        self.environment |= dict(re.findall(r"(?m)^export (\w+)=(\w+)$", text))
+        done = self.run(text.removesuffix(_SERVE).replace("# exit 1\n", "&& exit 9 || [ $? = 1 ]\n"))
         assert done.returncode == 0, f"{block.page}:\n{text}\n{done.stdout}{done.stderr}"
         self.folder = Path((self.home / ".ended").read_text(encoding="utf-8"))
+        if text.endswith(_SERVE):
+            done.stdout += self._preview(block.page)
         return done
+
+    def _preview(self, page: str) -> str:
+        """Serve, keep what the first address that ``page`` quotes shows, and return what was said."""
+        path = re.findall(r"`http://127.0.0.1:8000(/\S*)`", PAGES[page].read_text("utf-8"))[0]
+        port = free_port()
+        with subprocess.Popen(
+            ["sh", "-c", f"exec cunwu serve --port {port} 2>&1"],
+            cwd=self.folder,
+            env=self.environment,
+            stdout=subprocess.PIPE,
+            encoding="utf-8",
+        ) as server:
+            try:
+                self.previewed = wait_for(f"http://127.0.0.1:{port}{path}", "</html>", 180)
+            finally:
+                server.terminate()
+            return server.communicate()[0]
 
     def run(self, text: str) -> subprocess.CompletedProcess[str]:
         """Run a script where the reader stands, and return how it ended."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import time
 from collections.abc import Iterator
@@ -31,6 +32,7 @@ from generator._internal.commands.server.publish_common import (
 from generator._internal.commands.terminal import detail, say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
+from generator._internal.messages.languages import ASKED, SOURCE
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
 from generator._internal.publish.mirrors.known_mirrors import note_target
 from generator._internal.publish.releases.check_release import ReleaseProblems
@@ -173,13 +175,14 @@ def publish_and_report(
 
 
 def _changed_pages(config: CountyConfig, county: County, result: PublishResult) -> Iterator[str]:
-    """Yield the pages of the records that a publication added or changed."""
+    """Yield the pages of the records that a publication added or changed, in the user's edition."""
     slugs = {village.folder: village.slug for village in county.villages}
     for path in filter(result.entry.changes.get, result.entry.changes):
         record = stored_subject(path, config)
         page = f"{slugs.get(record.village)}/{record.name}/{record.stem}/"
         if record.item and (result.folder / page).is_dir():
-            yield page
+            translated = f"{os.environ.get(ASKED) or SOURCE}/{page}"
+            yield translated if (result.folder / translated).is_dir() else page
 
 
 def _publish_or_hold(
