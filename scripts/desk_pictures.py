@@ -155,6 +155,7 @@ def _walk(browser: Browser, address: str, folder: Path) -> dict[str, int]:
     page.locator("#G4").evaluate("one => one.closest('.scroll').scrollLeft = one.offsetLeft - 60")
     keep("2-mend", ".verdict", "#G5")
     page.locator('input[name="cell.H4"]').fill("3000")
+    page.locator("#G5").click()
     page.locator('select[name="cell.G5"]').select_option("维修养护")
     page.get_by_role("button", name="保存并重新检查").first.click()
     page.get_by_role("link", name="附票据（发票、收据的照片）").click()

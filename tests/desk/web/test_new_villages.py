@@ -60,7 +60,7 @@ def test_a_village_owes_nothing_before_its_first_month(desk):
     new, older = (desk.person("clerk", f"qingxi/{slug}").get("/").text for slug in ("yangliu", "huaishu"))
 
     assert "杨柳村 10 月的事" in new and "这个月没有要交的" in new and "逾期" not in new
-    owed = older.partition("眼下的事")[2]
+    owed = older.partition("该您办")[2]
     assert "2026年9月" in owed and "2026年8月" not in owed
 
 

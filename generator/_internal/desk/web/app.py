@@ -51,8 +51,7 @@ from generator._internal.desk.web.rows.row_routes import rows
 from generator._internal.desk.web.settings.settings_routes import settings
 from generator._internal.desk.web.uploads import UploadNotFoundError
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import _
-from generator._internal.messages.translate import desk_term
+from generator._internal.messages.translate import _, desk_term
 from generator._internal.model.finding import SetupError
 from generator._internal.system.disk_errors import is_disk_full
 
