@@ -75,9 +75,9 @@ def test_the_english_tutorial_works_outside_the_checkout_without_chinese(
         "corrections": "Digits were swapped",
         "election/2026-09-20": "Zhou Jia",
         "village_rules/2026": "Do not dump rubbish",
-        "subsidy/2026Q3*": "Zhang Jia",
+        "subsidy/2026Q3--farmland": "Zhang Jia",
     }.items():
-        (page,) = tmp_path.glob(f"www/current/en/qingshi/{address}/index.html")
+        page = tmp_path / "www/current/en/qingshi" / address / "index.html"
         assert words in page.read_text("utf-8")
     assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in said
     assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", said) == []
