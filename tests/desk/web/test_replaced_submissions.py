@@ -165,6 +165,7 @@ def test_the_public_record_keeps_a_month_that_followed_and_calls_new_days_new_da
     revert(clerk, supervisor, address)
 
     after = public_corrections(county)
+    assert "交错了" in after
     assert ("改了或删了" in again + after, "张贴的日子或地点改了" in again, "跟着改" in after) == (
         False,
         True,

@@ -16,7 +16,7 @@ from generator._internal.desk.submissions.contacts import CONTACTS
 from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.submissions.publication_lines import POSTING_COLUMNS
 from generator._internal.desk.submissions.record_roots import TableLocation
-from generator._internal.desk.submissions.submission import Submission, SubmissionKind, SubmissionStatus
+from generator._internal.desk.submissions.submission import Submission, SubmissionStatus
 from generator._internal.desk.submissions.submission_contents import SubmissionContents
 from generator._internal.desk.submissions.submission_message import (
     csv_line,
@@ -67,7 +67,7 @@ def superseded_paths(contents: SubmissionContents, number: str) -> set[str]:
     tables = contents.read([(number, stored.commit, stored.message)]).get(number, ())
     changed = [table for table in tables if (table.now or b"") != table.ours]
     newest: dict[str, str] = {}
-    for other in list_beside(contents, stored.submission, SubmissionKind.TABLES):
+    for other in list_beside(contents, stored.submission):
         if other.state is SubmissionStatus.LANDED:
             newest = dict.fromkeys(other.paths, other.name) | newest
     # 本期无 is also replaced by any one of a period's several tables.

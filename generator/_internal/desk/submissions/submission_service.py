@@ -292,6 +292,12 @@ class SubmissionService:
         )
         return [self._publisher.state.explained(stored.submission) for stored in records]
 
+    def beside(
+        self, submission: Submission, kinds: Container[SubmissionKind] = ONLY_TABLES
+    ) -> list[Submission]:
+        """Return the submissions that share a village with ``submission``."""
+        return list_beside(self._contents_store, submission, kinds)
+
     def standing(self) -> tuple[list[Submission], frozenset[str]]:
         """Return the submissions and the ``unconfirmed`` commits, by the last settings that could be read."""
         with suppress(SetupError):
@@ -453,7 +459,7 @@ class SubmissionService:
         """Hand in a posting or a revert, in place of one that waits for the same tables."""
         with self._locked():
             effects = self.effects_of(request)
-            others = list_beside(self._contents_store, request, request.kind)
+            others = self.beside(request, [request.kind])
             earlier = [one for one in others if not set(one.about).isdisjoint(request.about)]
             waiting = [one for one in earlier if one.is_open]
             if not all(set(one.about) <= set(request.about) for one in waiting):

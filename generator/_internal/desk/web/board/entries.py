@@ -89,7 +89,7 @@ class VillageWork:
 
     submissions: dict[RecordKey | None, list[Submission]] = field(default_factory=dict)
     drafts: dict[RecordKey | None, list[Upload]] = field(default_factory=dict)
-    # The latest posting and revert of each approved submission, by its name.
+    # The latest posting and revert of each approved submission, by its name, unless they are signed.
     requests: dict[tuple[str, SubmissionKind], Submission] = field(default_factory=dict)
 
 
@@ -99,6 +99,7 @@ def work_by_village(
     """Return the work by village folder, newest first; under "" is what belongs to no known village."""
     folders = {village.folder for village in snapshot.county.villages}
     work: dict[str, VillageWork] = {}
+    latest: dict[tuple[str, SubmissionKind], Submission] = {}
 
     def locate(path: str) -> tuple[VillageWork, RecordKey | None]:
         parsed = stored_subject(path, snapshot.config)
@@ -108,11 +109,15 @@ def work_by_village(
 
     # What waits is newer than what is finished: a returned submission's moment is that of its return.
     for submission in sorted(submissions, key=lambda one: (one.is_open, one.moment), reverse=True):
-        for index, (village_work, key) in enumerate(map(locate, submission.paths)):
-            if submission.is_request:
-                village_work.requests.setdefault((submission.about[index], submission.kind), submission)
-            else:
+        for path, about in zip(submission.paths, submission.about, strict=True):
+            if not submission.is_request:
+                village_work, key = locate(path)
                 village_work.submissions.setdefault(key, []).append(submission)
+            elif (
+                latest.setdefault((about, submission.kind), submission) is submission
+                and not submission.commit
+            ):
+                locate(path)[0].requests[about, submission.kind] = submission
     for upload in drafts:
         located = [locate(path) for path in upload.found.paths if path not in upload.given_up]
         if not located:

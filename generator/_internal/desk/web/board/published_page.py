@@ -110,7 +110,9 @@ def _present_versions(
         if path in changed:
             # Any table of the period replaces its 本期无.
             key = period_of if path in submission.nil_paths else str
-            landed = (one for one in context.submissions() if one.state is SubmissionStatus.LANDED)
+            landed = (
+                one for one in context.office.beside(submission) if one.state is SubmissionStatus.LANDED
+            )
             last = next((one for one in landed if key(path) in map(key, one.paths)), submission)
             yield title, "" if last.name == submission.name else submission_slug(last.name)
 

@@ -96,14 +96,18 @@ def revert_lag(context: AppContext, submission: Submission, proof: PublicationPr
 def unposted_beside(context: AppContext, submission: Submission, village: Village) -> dict[str, list[str]]:
     """Return the titles of a village's other tables that lack a posting, by their submission's short name."""
     snapshot, records = context.snapshot(), context.statuses.last(village)
-    listed = context.office.submissions(lambda one: context.folders_of(one) == {village.folder}, EVERY_KIND)
+    listed = context.office.beside(submission, EVERY_KIND)
     seen = {path for one in listed if one.is_request and one.is_open for path in one.paths}
     found: dict[str, list[str]] = {}
     for other in listed:
         if other.state is not SubmissionStatus.LANDED or other.is_request:
             continue
         for path in sorted(set(other.paths) - seen):
-            if other.name != submission.name and (location := parse_table_path(path, snapshot)):
+            if (
+                other.name != submission.name
+                and context.folders_of(other) == {village.folder}
+                and (location := parse_table_path(path, snapshot))
+            ):
                 record = records.get((location.item.name, location.stem))
                 if record and record.is_unposted and not record.is_nil:
                     found.setdefault(submission_slug(other.name), []).append(location.title)

@@ -53,7 +53,7 @@ def submission_named(
 
 def requests_about(context: AppContext, approved: Submission) -> dict[SubmissionKind, Submission]:
     """Return the latest posting and the latest revert that were handed in for an approved submission."""
-    listed = context.submissions(kinds=EVERY_KIND)
+    listed = context.office.beside(approved, EVERY_KIND)
     return {one.kind: one for one in reversed(listed) if approved.name in one.about}
 
 
