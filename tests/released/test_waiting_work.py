@@ -6,10 +6,13 @@ import re
 import shutil
 import sqlite3
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from generator._internal.desk.web.uploads import UploadStore
+from tests.released.full_draft import DRAFT
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import hand_in
 from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
@@ -67,3 +70,13 @@ def test_a_conversion_that_was_cut_short_doubles_nothing(work: Path):
     _clerk, supervisor = start(work)
 
     assert (len(to_sign(supervisor)), list(work.glob("desk/follow-ups/*"))) == (3, [])
+
+
+def test_every_field_of_a_stored_draft_is_read_and_written_again(tmp_path: Path):
+    (tmp_path / DRAFT.key).mkdir()
+    shutil.copy(RELEASED / "full_draft.json", tmp_path / DRAFT.key / "work.json")
+    store = UploadStore(tmp_path)
+
+    store.save(store.load(DRAFT.key))
+
+    assert repr(store.load(DRAFT.key)) == repr(replace(DRAFT, version=8))

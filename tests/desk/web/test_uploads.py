@@ -109,8 +109,9 @@ def test_receipts_add_up_with_whatever_else_is_done_and_the_last_word_on_each_co
 def test_a_work_that_an_older_desk_kept_is_still_read(works: UploadStore, tmp_path: Path):
     work = begun(works)
     path = tmp_path / "works" / work.key / "work.json"
-    facts = json.loads(path.read_text(encoding="utf-8"))
-    del facts["receipts"]
+    facts = {"version": 1, "begun": NOW.isoformat(), "files": work.files, "says": ["qingshi", "", "", ""]}
+    facts |= {key: [] for key in ("sheets", "mends", "values", "given_up")}
+    facts |= {key: {} for key in ("columns", "constants", "seen", "form")}
     path.write_text(json.dumps(facts), encoding="utf-8")
 
     assert works.load(work.key) == work

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from io import BytesIO
 from pathlib import Path
@@ -214,15 +213,6 @@ def test_answers_from_a_stale_page_show_what_the_other_clerk_answered(clerk: Cle
     assert stale.status == 409
     assert CLOSING in stale.text
     assert "是一笔记录" in answer(clerk, page, "rows", answer="4=记录").text
-
-
-def test_an_upload_stored_before_there_were_answers_opens(clerk: Clerk, tmp_path: Path):
-    page = put_in(clerk)
-    (path,) = tmp_path.rglob("work.json")
-    stored = json.loads(path.read_text(encoding="utf-8"))
-    older = {name: value for name, value in stored.items() if name not in ("rows", "figures", "taken_up")}
-    path.write_text(json.dumps(older), encoding="utf-8")
-    assert "未核对" in clerk.get(work_of(page)).text
 
 
 def test_no_hint_in_the_marked_copy_names_a_command():

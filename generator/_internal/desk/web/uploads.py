@@ -12,18 +12,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import field, replace
 from datetime import datetime, timedelta
-from decimal import Decimal
 from enum import StrEnum
 from pathlib import Path
-from typing import Any
 
 from generator._internal.config.people import EVERYWHERE
+from generator._internal.desk.web.stored_values import UNREADABLE, decoded, encoded
 from generator._internal.formats.invoices.invoice import Invoice
-from generator._internal.formats.invoices.invoice_text import amount_in, day_in
 from generator._internal.importer.prove.verdict import GivenFigure
 from generator._internal.importer.receipts.receipt_changes import ReceiptChange
 from generator._internal.model.frozen import frozen
-from generator._internal.model.receipt import Receipt
 from generator._internal.system.atomic_write import write_atomic
 from generator._internal.system.deletions import Deletions
 
@@ -32,6 +29,7 @@ _KEY = re.compile(r"[0-9a-f]{16}")
 _PICTURE = re.compile(r"[0-9a-f]{64}")
 _STATE = "work.json"
 _KEPT_VERSIONS = 20
+_FORMER_KEYS = {"says": "hints", "mends": "edits", "compared": "has_compared", "taken_up": "is_taken_up"}
 
 
 @frozen
@@ -199,8 +197,8 @@ class UploadStore:
         if not _KEY.fullmatch(key):
             raise UploadNotFoundError(key)
         if not self._deletions.is_owed(self._folder / key):
-            with suppress(OSError, ValueError, KeyError, TypeError):
-                return _from_json(key, json.loads((self._folder / key / _STATE).read_text(encoding="utf-8")))
+            with suppress(*UNREADABLE):
+                return _read_upload(self._folder / key / _STATE)
         removal = _read_removal(self._removals / key)
         raise UploadRemovedError(key, removal) if removal else UploadNotFoundError(key)
 
@@ -246,10 +244,8 @@ class UploadStore:
     def earlier(self, upload: Upload, version: str) -> Upload | None:
         """Return one of the last versions of an upload, or None."""
         try:
-            found = _from_json(
-                upload.key, json.loads(self._version_file(upload.key, int(version)).read_bytes())
-            )
-        except (OSError, ValueError, KeyError, TypeError):
+            found = _read_upload(self._version_file(upload.key, int(version)))
+        except UNREADABLE:
             return None
         return found if str(found.version) == version else None
 
@@ -307,10 +303,7 @@ class UploadStore:
         write_atomic(self._folder / key / f"{name}.jpg", content)
         self._deletions.cancel(self._folder / key / f"{name}.jpg")
         if invoices:
-            write_atomic(
-                self._folder / key / f"{name}.jpg.json",
-                json.dumps(list(map(_invoice_as_json, invoices))).encode(),
-            )
+            write_atomic(self._folder / key / f"{name}.jpg.json", encoded(invoices))
             self._deletions.cancel(self._folder / key / f"{name}.jpg.json")
         return name
 
@@ -318,7 +311,7 @@ class UploadStore:
         """Return the invoices of a picture that awaits redaction."""
         path = self._folder / key / f"{name}.jpg.json"
         is_there = _KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()
-        return tuple(map(_invoice_from, json.loads(path.read_bytes()))) if is_there else ()
+        return decoded(tuple[Invoice, ...], json.loads(path.read_bytes())) if is_there else ()
 
     def held_picture(self, key: str, name: str) -> bytes:
         """Return a picture that awaits redaction; raises UploadNotFoundError."""
@@ -347,10 +340,10 @@ class UploadStore:
         """Delete an upload that nobody asked to delete, and keep the reason for its owner."""
         with self._lock:
             self.drop(upload.key)
-            removal = [upload.begun.isoformat(), upload.places, reason, moment.isoformat()]
+            removal = Removal(upload.begun, upload.places, reason, moment)
             # A full disk must not stop the deletions.
             with suppress(OSError):
-                write_atomic(self._removals / upload.key, json.dumps(removal).encode())
+                write_atomic(self._removals / upload.key, encoded(removal))
 
     def removals(self) -> list[Removal]:
         """Return the uploads that were deleted by ``remove``, in the order in which they were begun."""
@@ -395,21 +388,14 @@ class UploadStore:
                 yield upload
 
     def _write(self, upload: Upload) -> None:
-        text = json.dumps(_to_json(upload), ensure_ascii=False, indent=1)
-        write_atomic(self._folder / upload.key / _STATE, text.encode("utf-8"))
+        write_atomic(self._folder / upload.key / _STATE, encoded(upload))
         self._known.pop(upload.key, None)
 
 
 def _read_removal(path: Path) -> Removal | None:
     try:
-        begun, places, reason, moment = json.loads(path.read_bytes())
-        return Removal(
-            datetime.fromisoformat(begun),
-            tuple(places),
-            RemovalReason(reason),
-            datetime.fromisoformat(moment),
-        )
-    except (OSError, ValueError, TypeError):
+        return decoded(Removal, json.loads(path.read_bytes()))
+    except UNREADABLE:
         return None
 
 
@@ -423,106 +409,14 @@ def _unused_name(name: str, taken: Mapping[str, str]) -> str:
     return free
 
 
-def _to_json(upload: Upload) -> dict[str, object]:
-    return {
-        "version": upload.version,
-        "begun": upload.begun.isoformat(),
-        "files": dict(upload.files),
-        "says": _hint_values(upload.hints),
-        "sheets": [[*key, _hint_values(hints)] for key, hints in upload.sheets.items()],
-        "mends": [[*key, text] for key, text in upload.edits.items()],
-        "columns": dict(upload.columns),
-        "values": [[*key, text] for key, text in upload.values.items()],
-        "constants": dict(upload.constants),
-        "seen": dict(upload.seen),
-        "given_up": list(upload.given_up),
-        "receipts": [_receipt_as_json(change) for change in upload.receipts],
-        "form": dict(upload.form),
-        "document": None if upload.document is None else dict(upload.document),
-        "compared": upload.has_compared,
-        "left_out": list(upload.left_out),
-        "rows": [[*key, word] for key, word in upload.rows.items()],
-        "figures": [
-            [names, str(figure.amount), figure.reason] if figure else [names, None, ""]
-            for names, figure in upload.figures.items()
-        ],
-        "taken_up": upload.is_taken_up,
-        "masks_names": upload.masks_names,
-        "places": list(upload.places),
-        "found": list(upload.found.paths),
-        "problem": upload.found.problem,
-        "is_published": upload.found.is_published,
-        "links": [[*key, is_accepted] for key, is_accepted in upload.links.items()],
-    }
-
-
-def _hint_values(hints: TableHints) -> list[str]:
-    return [hints.village, hints.item, hints.period, hints.slug]
-
-
-def _receipt_as_json(change: ReceiptChange) -> list[object]:
-    receipt = change.receipt
-    return [
-        change.display_path,
-        list(change.key),
-        list(change.words),
-        receipt.caption,
-        receipt.sha256,
-        change.is_taken,
-        list(change.origin),
-        list(map(_invoice_as_json, change.invoices)),
-    ]
-
-
-def _receipt_from(stored: list[Any]) -> ReceiptChange:
-    display_path, key, words, caption, sha256, is_taken, origin, invoices = (*stored, (), ())[:8]
-    receipt, read = Receipt(caption, sha256), tuple(map(_invoice_from, invoices))
-    return ReceiptChange(display_path, tuple(key), tuple(words), receipt, is_taken, tuple(origin), read)
-
-
-def _invoice_as_json(invoice: Invoice) -> list[object]:
-    figures = (str(figure) for figure in (invoice.day, invoice.total, invoice.net))
-    return [invoice.number, *figures, invoice.buyer, invoice.seller, invoice.doubts, invoice.is_red]
-
-
-def _invoice_from(stored: list[Any]) -> Invoice:
-    number, day, total, net, buyer, seller, doubts, is_red = stored
-    return Invoice(
-        number, day_in(day), amount_in(total), amount_in(net), buyer, seller, tuple(doubts), is_red
-    )
-
-
-def _from_json(key: str, stored_json: dict[str, Any]) -> Upload:
-    return Upload(
-        key=key,
-        begun=datetime.fromisoformat(stored_json["begun"]),
-        files=stored_json["files"],
-        version=stored_json["version"],
-        hints=TableHints(*stored_json["says"]),
-        sheets={(file, sheet): TableHints(*hints) for file, sheet, hints in stored_json["sheets"]},
-        edits={(file, sheet, cell): text for file, sheet, cell, text in stored_json["mends"]},
-        columns=stored_json["columns"],
-        values={(column, spelling): word for column, spelling, word in stored_json["values"]},
-        constants=stored_json["constants"],
-        seen=stored_json["seen"],
-        given_up=tuple(stored_json["given_up"]),
-        receipts=tuple(map(_receipt_from, stored_json.get("receipts", []))),
-        form=stored_json["form"],
-        document=stored_json.get("document"),
-        has_compared=stored_json.get("compared", False),
-        left_out=tuple(stored_json.get("left_out", ())),
-        rows={(file, sheet, cell): word for file, sheet, cell, word in stored_json.get("rows", ())},
-        figures={
-            tuple(names): None if amount is None else GivenFigure(Decimal(amount), tuple(names), reason)
-            for names, amount, reason in stored_json.get("figures", ())
-        },
-        is_taken_up=stored_json.get("taken_up", False),
-        masks_names=stored_json.get("masks_names", False),
-        places=tuple(stored_json.get("places", [EVERYWHERE])),
-        found=ImportSummary(
-            tuple(stored_json.get("found", ())),
-            stored_json.get("problem", ""),
-            stored_json.get("is_published", False),
-        ),
-        links={(file, sheet, name): answer for file, sheet, name, answer in stored_json.get("links", ())},
-    )
+def _read_upload(path: Path) -> Upload:
+    stored = dict(json.loads(path.read_bytes()))
+    if "says" in stored:  # written before 0.4.0
+        stored |= {new: stored[old] for old, new in _FORMER_KEYS.items() if old in stored}
+        stored["found"] = [stored.get(name, "") for name in ("found", "problem", "is_published")]
+        stored["receipts"] = [[*one[:3], one[3:5], *one[5:]] for one in stored.get("receipts", ())]
+        stored["figures"] = [
+            [*names, amount and [amount, names, reason]]
+            for names, amount, reason in stored.get("figures", ())
+        ]
+    return decoded(Upload, stored | {"key": path.parent.name})

@@ -8,10 +8,10 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict
 from datetime import datetime
 from pathlib import Path
 
+from generator._internal.desk.web.stored_values import UNREADABLE, decoded, encoded
 from generator._internal.desk.web.uploads import Upload, UploadNotFoundError, UploadStore
 from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
@@ -88,20 +88,8 @@ class OriginalStore:
         folder = self._folder_of(original.submission)
         for number, content in enumerate(contents):
             (folder / f"{number}.bin").write_bytes(content)
-        stored = [
-            [
-                sheet.title,
-                [
-                    [row.number, [[c.text, c.heading, c.edit] for c in row.cells], row.remark]
-                    for row in sheet.rows
-                ],
-                sheet.is_excerpt,
-            ]
-            for sheet in sheets
-        ]
-        (folder / _SHEETS).write_text(json.dumps(stored, ensure_ascii=False), encoding="utf-8")
-        state = asdict(original) | {"begun": original.begun.isoformat()}
-        write_atomic(folder / _STATE, json.dumps(state, ensure_ascii=False).encode())
+        (folder / _SHEETS).write_bytes(encoded(sheets))
+        write_atomic(folder / _STATE, encoded(original))
 
     def find(self, submission: str) -> Original | None:
         """Return the original of a submission, or None."""
@@ -109,17 +97,7 @@ class OriginalStore:
 
     def sheets(self, original: Original) -> list[OriginalSheet]:
         """Return the sheets of an original; raises UploadNotFoundError."""
-        return [
-            OriginalSheet(
-                title,
-                tuple(
-                    OriginalRow(number, tuple(OriginalCell(*cell) for cell in cells), remark)
-                    for number, cells, remark in rows
-                ),
-                is_excerpt,
-            )
-            for title, rows, is_excerpt in json.loads(self._content(original, _SHEETS))
-        ]
+        return [decoded(OriginalSheet, sheet) for sheet in json.loads(self._content(original, _SHEETS))]
 
     def file(self, original: Original, number: int) -> bytes:
         """Return one of the files of an original; raises UploadNotFoundError."""
@@ -155,13 +133,8 @@ class OriginalStore:
         return [folder for folder in self._folder.glob("*") if self._read(folder) is None]
 
     def _read(self, folder: Path) -> Original | None:
-        return None if self._deletions.is_owed(folder) else _read(folder)
-
-
-def _read(folder: Path) -> Original | None:
-    try:
-        state = json.loads((folder / _STATE).read_bytes())
-        typed = {name: tuple(state[name]) for name in ("paths", "files")}
-        return Original(**state | typed | {"begun": datetime.fromisoformat(state["begun"])})
-    except (OSError, ValueError, KeyError, TypeError):
-        return None
+        try:
+            original = decoded(Original, json.loads((folder / _STATE).read_bytes()))
+        except UNREADABLE:
+            return None
+        return None if self._deletions.is_owed(folder) else original
