@@ -84,7 +84,8 @@ class VillageFlags:
 
 def red_flags_of(config: CountyConfig) -> dict[str, RedFlag]:
     """Return every red flag by name, with the county's thresholds."""
-    return {kind.name: kind.of(config) for kind in (*RED_FLAGS, PickedRow)}
+    kinds: tuple[type[RedFlag], ...] = (*RED_FLAGS, PickedRow)
+    return {kind.name: kind.of(config) for kind in kinds}
 
 
 def by_money(flag: Flag) -> tuple[Decimal, str, int, str]:
