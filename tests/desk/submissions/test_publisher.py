@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 from dataclasses import replace
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from generator._internal.desk.web.county_cache import CountyCache
 from generator._internal.desk.web.views.submission_view import submission_slug
 from generator._internal.model.table import ERASED
 from tests.support.cli import cunwu
+from tests.support.counties import ROOT
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import HEADING, OPENING, TARGET, TITLE, hand_in, ledger, work_of
 from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after, machine
@@ -333,6 +335,31 @@ def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path:
     assert (desk.office.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
     assert [(one.name, one.state) for one in desk.office.submissions()] == [(handed.name, "waiting")]
     assert desk.office.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
+
+
+@pytest.mark.soak
+def test_a_revert_that_waited_passes_the_servers_own_hooks_and_its_reason_is_published(tmp_path: Path):
+    server = open_server(tmp_path)
+    shutil.copy(ROOT / "schemas/debts.yaml", server.clone.root / "schemas")
+    server.clone.commit("加一项")
+    server.push()
+    county = machine(tmp_path, tmp_path / "srv/county.git", "desk")
+    (county.root / "content_private").mkdir()
+    desk, site = Desk(county.root, county.home), tmp_path / "srv/www/current/xi"
+    clerk, supervisor = desk.person("clerk", "dong/xi"), desk.person("supervisor", "dong/xi")
+    signed = {"passphrase": PASSWORD}
+    sheet = "编号,主体,类别,对方单位,欠款事由,欠款金额\nZ01,村集体,应收款,承包户三户,旧欠,900\n"
+    draft = clerk.put_in("溪口村2026年第一季度债权债务.csv", sheet.encode())
+    page = supervisor.post(hand_in(clerk, draft).onward, signed).onward
+    asked = clerk.post(f"{page}/undo", {"reason": "拿错了表"}).onward
+    settled(desk)
+    assert (site / "debts/2026Q1/index.html").is_file()
+
+    supervisor.follow(supervisor.post(asked, signed))
+    settled(desk)
+
+    assert (desk.context.office.problem(), (site / "debts/2026Q1/index.html").is_file()) == ("", False)
+    assert "拿错了表" in (site / "corrections/index.html").read_text("utf-8")
 
 
 def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
