@@ -70,8 +70,8 @@ def load_language(root: Path, code: str) -> Language:
 def load_user_language(root: Path, code: str) -> Language:
     """Return the language that a user asks for; raises HaltError if there is none."""
     if not any(path.is_file() for path in _paths(root, code)):
-        # In both languages, since the user's is not known.
-        raise HaltError(f"没有这种语言 / No such language: {code} (--lang, {ASKED}: en, {SOURCE}, zh-Hant)")
+        # In English, since whoever asks for a language may read no Chinese.
+        raise HaltError(f"No such language: {code} (--lang, {ASKED}: en, {SOURCE}, zh-Hant)")
     return load_language(root, code)
 
 
