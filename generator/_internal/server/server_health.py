@@ -20,6 +20,7 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
 from generator._internal.programs.certificates import certificate_end
+from generator._internal.server.desk_service import installed_desk
 from generator._internal.server.server_state import lists_beside, server_key
 from generator._internal.system.file_lock import LockTimeoutError, file_lock
 
@@ -65,6 +66,7 @@ class ServerPaths:
     store: Path | None = None
     target: Path | None = None
     certificates: tuple[Path, ...] = ()
+    nginx: Path = Path("/etc/nginx")
 
 
 def examine(server_paths: ServerPaths, now: datetime, engine: str) -> Iterator[HealthReading]:
@@ -233,7 +235,7 @@ def _private_root(server_paths: ServerPaths) -> HealthReading:
 
 
 def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthReading]:
-    for path in dict.fromkeys((*server_paths.certificates, *_nginx_certificates(server_paths.target))):
+    for path in dict.fromkeys((*server_paths.certificates, *_nginx_certificates(server_paths))):
         end = certificate_end(path)
         if end is None:
             yield HealthReading(
@@ -255,17 +257,18 @@ def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthRe
         )
 
 
-def _nginx_certificates(target: Path | None) -> Iterator[Path]:
-    """Yield the certificates that nginx shows for what is served from ``target``."""
+def _nginx_certificates(server_paths: ServerPaths) -> Iterator[Path]:
+    """Yield the certificates that nginx shows for the server's site and its desk."""
+    served = [str(server_paths.target)] if server_paths.target else []
+    if server_paths.store and (desk := installed_desk(server_paths.store)):
+        served.append(f"http://127.0.0.1:{desk.port};")
     locations = ("nginx.conf", "conf.d/*", "sites-enabled/*")
-    for path in (
-        config_file for location in locations for config_file in sorted(Path("/etc/nginx").glob(location))
-    ):
+    for path in (file for location in locations for file in sorted(server_paths.nginx.glob(location))):
         try:
             text = path.read_text("utf-8")
         except (OSError, UnicodeDecodeError):
             continue
-        if target is not None and str(target) in text:
+        if any(place in text for place in served):
             yield from (Path(setting) for setting in _CERTIFICATE.findall(text))
 
 

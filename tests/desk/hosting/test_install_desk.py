@@ -6,17 +6,20 @@ import os
 import re
 import subprocess
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
 from generator._internal.server.desk_service import DeskPaths, DeskService
+from generator._internal.server.server_health import Health, ServerPaths, examine
 from tests.support.browser.web_servers import free_port
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD
 from tests.support.desk.running import (
     Visitor,
     accept_invitation,
+    certificate_in,
     printed_commands,
     running,
     wait_until,
@@ -54,6 +57,17 @@ def test_a_second_installation_keeps_the_desk_and_resets_nobody(tmp_path: Path):
 def test_a_desk_s_name_that_is_refused_installs_nothing(tmp_path: Path, name: str):
     assert install(tmp_path, "--desk", name).returncode == 2
     assert list(tmp_path.iterdir()) == []
+
+
+def test_the_doctor_sees_that_the_desk_s_own_certificate_has_run_out(tmp_path: Path):
+    certificate, key = certificate_in(tmp_path)
+    install(tmp_path, "--desk", "tianbao.test", "--desk-certificate", certificate, "--desk-key", key)
+    server = tmp_path / "srv"
+    paths = ServerPaths(tmp_path, server / "county.git", server / "www", nginx=server / "county-desk")
+
+    readings = examine(paths, datetime.now(UTC) + timedelta(days=3), "0.2.0")
+
+    assert [one.state for one in readings if str(certificate) in one.message] == [Health.BAD]
 
 
 def test_systemd_accepts_both_services(tmp_path: Path):
