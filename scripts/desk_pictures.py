@@ -1,9 +1,9 @@
-"""Draw the pictures of 「怎样填报」 and of README anew: in Chromium, as wide as a telephone, made-up records.
+"""Draw the pictures of 「怎样填报」 anew: in Chromium, as wide as a telephone, made-up records.
 
     .venv/bin/python scripts/desk_pictures.py
 
-Copies the sample county into a folder that is thrown away, builds it, hands in a sheet as a clerk would, and
-writes docs/village.png and generator/_internal/site/pictures/*.png. The clock stands still, so
+Copies the sample county into a folder that is thrown away, hands in a sheet as a clerk would, and
+writes generator/_internal/site/pictures/*.png. The clock stands still, so
 that the same desk gives the same pictures, but for the reviewer's key name, which is drawn by lot.
 """
 
@@ -24,8 +24,6 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Page, sync_playwright
-from werkzeug.exceptions import NotFound
-from werkzeug.middleware.shared_data import SharedDataMiddleware
 from werkzeug.serving import make_server
 
 from generator._internal.desk.web.access_control import AccessControl, free_port
@@ -34,7 +32,6 @@ from generator._internal.desk.web.app_context import AppContext
 
 ROOT = Path(__file__).resolve().parents[1]
 PICTURES = ROOT / "generator/_internal/site/pictures"
-VILLAGE_PICTURE = ROOT / "docs/village.png"
 _BROWSER = os.environ.get("CHROMIUM") or shutil.which("chromium") or "chromium-browser"
 CHROMIUM = shutil.which(_BROWSER) or _BROWSER
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update")
@@ -75,7 +72,6 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="cunwu-pictures-") as folder, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=list(FLAGS))
         root = _county(Path(folder) / "county")
-        _draw_village(browser, root)
         with _open_desk(root, Path(folder) / "home") as address:
             sizes = _walk(browser, address, Path(folder))
         browser.close()
@@ -98,23 +94,6 @@ def _county(root: Path) -> Path:
     for arguments in (["init", "-q", "-b", "main"], ["add", "--all"], ["commit", "-q", "-m", "示范"]):
         subprocess.run(["git", "-C", str(root), *arguments], env=environment, check=True)
     return root
-
-
-def _draw_village(browser: Browser, root: Path) -> None:
-    """Build the county and write a picture of a village's first page."""
-    command = [sys.executable, "-m", "generator.cli", "build", "--root", root]
-    subprocess.run(command, stdout=subprocess.DEVNULL, check=True)
-    port = free_port(8765, ["127.0.0.1"])
-    server = make_server("127.0.0.1", port, SharedDataMiddleware(NotFound(), {"/": str(root / "site")}))
-    thread = threading.Thread(target=server.serve_forever)
-    thread.start()
-    page = browser.new_page(viewport={"width": 360, "height": 700}, device_scale_factor=SCALE)
-    page.goto(f"http://127.0.0.1:{port}/qingshi/index.html")
-    content = page.screenshot()
-    page.close()
-    server.shutdown()
-    thread.join()
-    Image.open(io.BytesIO(content)).convert("RGB").quantize(32).save(VILLAGE_PICTURE, optimize=True)
 
 
 @contextmanager

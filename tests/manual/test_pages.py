@@ -152,7 +152,9 @@ def test_every_page_has_one_heading_and_its_language(pages: dict[str, Parsed]):
     english = [path for path, page in pages.items() if ("div", "en") in languages(page)]
     names = (
         "architecture",
+        "auditors.en",
         "developers",
+        "files.en",
         "hosting.en",
         "installation",
         "overview",

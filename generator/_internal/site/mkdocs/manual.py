@@ -29,6 +29,7 @@ SECTIONS = {
         "clerks",
         "desk",
         "auditors",
+        "auditors.en",
         "operators",
         "new-county",
         "new-item",
@@ -39,6 +40,7 @@ SECTIONS = {
     ),
     "reference": (
         "files",
+        "files.en",
         "commands",
         "findings",
         "settings",
