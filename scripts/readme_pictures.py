@@ -29,7 +29,7 @@ EDITIONS = {
 STYLE = """<style>
 body { display: flex; gap: 20px; margin: 20px; background: #e8ece9; font: bold 22px/2 sans-serif; }
 img, pre { display: block; box-sizing: border-box; width: 360px; height: 740px; border-radius: 16px; }
-pre { margin: 0; padding: 20px; background: #17211c; color: #e8ece9; font: 18px/1.6 monospace;
+pre { width: 540px; margin: 0; padding: 20px; background: #17211c; color: #e8ece9; font: 18px/1.9 monospace;
   white-space: pre-wrap; overflow-wrap: anywhere; overflow: hidden; }
 </style>"""
 
@@ -70,7 +70,7 @@ def main() -> None:
             encoded = (base64.b64encode(picture).decode() for picture in screens(browser, site + folder))
             panels = [f'<img src="data:image/png;base64,{picture}">' for picture in encoded]
             panels.append(f"<pre>{html.escape(diff(language))}</pre>")
-            page = browser.new_page(viewport={"width": 1540, "height": 824}, device_scale_factor=1.5)
+            page = browser.new_page(viewport={"width": 1720, "height": 824}, device_scale_factor=1.5)
             page.set_content(STYLE + "".join(map("<div>{}{}</div>".format, captions, panels)))
             strip = Image.open(io.BytesIO(page.screenshot())).convert("RGB")
             strip.quantize(64, Image.Quantize.FASTOCTREE).save(ROOT / "docs" / name, optimize=True)
