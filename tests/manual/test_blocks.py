@@ -117,11 +117,13 @@ def test_the_researcher_s_page_is_true(clone: Path):
 def test_every_block_is_run_or_has_a_reason_why_not():
     tried = {
         "README",
+        "README.zh",
         "tutorial",
         "tutorial.en",
         "installation",
         "clerks",
         "auditors",
+        "auditors.en",
         "flags",
         "python",
         "schemas",

@@ -45,11 +45,12 @@ def test_the_tutorial_publishes_four_subjects_and_an_auditor_finds_its_correctio
     assert (tmp_path / "分析/county.sqlite").is_file()
 
 
-def test_the_readme_shows_only_steps_of_the_tutorials():
-    taught = "".join(block.text for page in ("tutorial", "tutorial.en") for block in blocks_of(page))
-    shown = "".join((*texts("README", "sh")[1:], *texts("README", "text")))
+@pytest.mark.parametrize(("readme", "tutorial"), [("README", "tutorial.en"), ("README.zh", "tutorial")])
+def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_slip(readme: str, tutorial: str):
+    county, ledger, publication, _slip, correction, *_rest = texts(tutorial, "sh")
 
-    assert set(shown.splitlines()) <= set(taught.splitlines())
+    assert texts(readme, "sh")[1:] == [county, ledger, publication + correction]
+    assert texts(readme, "text") == texts(tutorial, "text")
 
 
 @pytest.fixture
@@ -82,6 +83,9 @@ def test_the_english_tutorial_works_outside_the_checkout_without_chinese(
     assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in said
     assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", said) == []
     assert texts("tutorial.en", "text")[0] in said
+    if program == "installed":
+        audited = follow(reader, "auditors.en")
+        assert "Digits were swapped" in audited and "[split-spending]" in audited
 
 
 @pytest.mark.soak

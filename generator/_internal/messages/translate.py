@@ -66,7 +66,8 @@ def translate_term(text: str, figure: str = "") -> str:
 
 def desk_term(name: str) -> str:
     """Return the name of a column as an accountant says it; files keep the schema's."""
-    return {"主体": "核算单位", "公开主体": "公开单位"}.get(term := translate_term(name), term)
+    plain = {N_("主体"): N_("核算单位"), N_("公开主体"): N_("公开单位")}
+    return plain.get(term := translate_term(name), term)
 
 
 def current_language() -> Language | None:

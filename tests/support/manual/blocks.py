@@ -17,7 +17,9 @@ from tests.support.wheel import without_source
 
 ROOT = Path(__file__).parents[3]
 README = ROOT / "README.md"
-PAGES: Mapping[str, Path] = {"README": README} | {name: source_of(name) for name in CHAPTERS}
+PAGES: Mapping[str, Path] = {"README": README, "README.zh": ROOT / "README.zh.md"} | {
+    name: source_of(name) for name in CHAPTERS
+}
 _FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _FILE = re.compile(r"# ((?:schemas|site_config|content)/\S+)\n")
 _SERVE = "cunwu serve\n"
