@@ -147,7 +147,8 @@ def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk)
         )
     page = clerk.put_in("账.csv", sheet("邝小芸").replace("水渠".encode(), "水沟".encode()))
     assert "不要写是谁" in hand_in(clerk, page, reason="少记了邝小芸的", **_POSTING).text
-    assert "也换回这一份以前的" in clerk.get(address.replace("/review/", "/done/")).text
+    asked = {"role": "报账员", "reason": "交错了", "look": "1"}
+    assert "也换回这一份以前的" in clerk.post(address.replace("/review/", "/done/") + "/undo", asked).text
 
 
 def test_a_public_name_is_said_before_submitting_and_a_reviewer_is_told_rows_by_number(clerk: Clerk) -> None:

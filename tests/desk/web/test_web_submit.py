@@ -280,7 +280,7 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
     told = clerk.follow(hand_in(clerk, page)).text
 
     assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in told
-    assert "原表留给审核的人看，通过或收回以后就删去" in told
+    assert "原表留给审核和查账的人看，最多留 30 天" in told
     parts = [one.titles for one in clerk.context.office.submissions()]
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 

@@ -309,6 +309,10 @@ class SubmissionService:
         )
         return [record.submission for record in records], before | self.unconfirmed()
 
+    def is_all_in_git(self) -> bool:
+        """Return whether every erasure leaves a record; a folder without git is simply edited."""
+        return all(root.repository is not None for root in self._record_roots.all())
+
     def expire_copies(self, has_expired: Callable[[SubmissionRecord | Path], bool]) -> None:
         """Delete the copies of lists that have left their folder, and of closed ones that have expired."""
         with self._lock:

@@ -678,7 +678,7 @@ SHEETS: dict[str, Wording] = {
         N_("可以显示姓名的，请县管理员把它加进 county.yaml 的 subsidies，名单不用重交"),
         "warning",
         at_desk=N_("可以显示姓名的，请县管理员在「设置」的「补贴」里添上它，名单不用重交"),
-        example="名单.csv | name=透析补助 | schema=schemas/subsidy.yaml",
+        example="名单.csv | name=透析补助",
     ),
     "sheet-words-unknown": Wording(
         N_("标题、工作表名或路径里的「{words}」看不懂，不知道这是不是{village}这一期的{item}"),

@@ -64,13 +64,15 @@ def keep_original(
     texts = [] if upload.document is None else [_text(context, source, tables[0])]
     files = [file for file in context.uploads.contents(upload) if _is_all_shown(source, file[0], sheets)]
     own = [table for table in imported.report.placed if table.draft.village == village]
+    # Of a payee who is erased by hand the desk would never learn.
+    is_erasable = context.office.is_all_in_git() or not any(table.parties for table in own)
     original = Original(
         submission.name,
         upload.begun,
         tuple(table.target.display_path for table in own),
         max(register_of(table, upload.form).get("张贴止", "") for table in tables),
         tuple(name for name, _content in files),
-        is_for_audit=not any(table.draft.item.is_private for table in own),
+        is_for_audit=is_erasable and not any(table.draft.item.is_private for table in own),
     )
     store = context.originals
     try:

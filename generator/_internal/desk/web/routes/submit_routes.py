@@ -46,7 +46,13 @@ from generator._internal.desk.web.rows.same_day_events import (
 )
 from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.table_location import parse_table_path
-from generator._internal.desk.web.uploads import EditConflictError, TableHints, Upload, UploadNotFoundError
+from generator._internal.desk.web.uploads import (
+    KEPT_DAYS,
+    EditConflictError,
+    TableHints,
+    Upload,
+    UploadNotFoundError,
+)
 from generator._internal.desk.web.views.following_view import hand_in_notices
 from generator._internal.desk.web.views.receipt_views import tables_with
 from generator._internal.desk.web.views.submission_view import (
@@ -170,7 +176,7 @@ def hand_in(key: str) -> AnyResponse:
     if context.county_desk is not None:
         message += _("审核的人不会收到通知，请把那一份的链接发过去。")
     if any(kept):
-        message += _("原表留给审核的人看，通过或收回以后就删去。")
+        message += _("原表留给审核和查账的人看，最多留 {days} 天。").format(days=KEPT_DAYS)
     if submitted.clashes or submitted.problem:
         if submitted.done:
             flash(message)
