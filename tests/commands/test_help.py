@@ -19,7 +19,7 @@ _ENGLISH = re.compile(
 
 
 def test_the_help_lists_every_verb_once_under_its_users():
-    sections = dict(section.split(":\n") for section in cunwu("--help").stdout.split("\n\n")[3:])
+    sections = dict(section.split(":\n") for section in cunwu("--help").stdout.split("\n\n")[3:-1])
     verbs = {users: [line.split()[0] for line in lines.splitlines()] for users, lines in sections.items()}
 
     assert "import" in verbs["报账员、审核人"]

@@ -19,8 +19,8 @@ _FENCED = re.compile(r"^```sh\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _SPAN = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")
 _OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 _PLACEHOLDER = re.compile(r"\{(\w+)")
-# Options of other programs that the pages name alone.
-_OF_OTHERS = {"--yes", "--help", "--models"}
+# Options of other programs, or of no single command, that the pages name alone.
+_OF_OTHERS = {"--yes", "--help", "--lang", "--models"}
 
 
 @pytest.fixture(scope="module")

@@ -24,7 +24,7 @@ from tests.support.manual.tables import named_below
 from tests.support.sample import ROOT
 
 # Told by one process of ours to another; nobody sets them.
-_INWARD = {"CUNWU_CARRIED", "CUNWU_PUBLISHING", "CUNWU_RECEIVED", "CUNWU_PASSPHRASE"}
+_INWARD = {"CUNWU_CARRIED", "CUNWU_PUBLISHING", "CUNWU_RECEIVED", "CUNWU_PASSPHRASE", "CUNWU_QUIET"}
 _THRESHOLD = re.compile(r"threshold: *([a-z_]+)")
 _ROLE = re.compile(r'role: *"?([a-z_]+)')
 _VARIABLE = re.compile(r"\bCUNWU(?:_[A-Z]+)*\b")

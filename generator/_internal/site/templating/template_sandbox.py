@@ -23,6 +23,7 @@ from jinja2.utils import Cycler, Joiner, Namespace
 from markupsafe import Markup
 
 from generator._internal.messages import N_, _
+from generator._internal.messages.translate import LazyText
 from generator._internal.model.finding import SetupError
 
 # Files that only make git keep an otherwise empty folder.
@@ -124,6 +125,10 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
         self, source: nodes.Template, name: str | None, filename: str | None, defer_init: bool = False
     ) -> str:
         return super()._generate(with_loop_checks(source), name, filename, defer_init)
+
+    def getattr(self, obj: object, attribute: str) -> Any:
+        """Return ``obj.attribute``; to a template, a message is a text like any other."""
+        return super().getattr(str(obj) if isinstance(obj, LazyText) else obj, attribute)
 
     def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
         """Return whether a template may have ``obj.attr``."""

@@ -111,7 +111,7 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
         findings = (*_without_column_reminder(draft, stated).findings, finding)
         return replace(draft, slug="" if is_unfit else slug, findings=findings)
     if item.withholds(slug):
-        finding = sheet.reporter.finding("sheet-scheme-withheld", name=name, schema=item.source)
+        finding = sheet.reporter.finding("sheet-scheme-withheld", name=name)
         draft = replace(draft, findings=(*draft.findings, finding))
     return replace(_understood(draft, stated) if item.scheme_named(slug) else draft, slug=slug)
 
