@@ -38,11 +38,11 @@ parts:
   步骤:
     title: 制定过程
     fields:
-      - {name: 步骤, type: string, example: 征集民意, role: stage, constraints: {required: true, enum: [征集民意, 拟定草案, 提请审核, 审议表决, 备案公布]}}
+      - {name: 步骤, type: string, example: 征集民意, role: stage, spellings: {征集民意: [gathering views], 拟定草案: [drafting], 提请审核: [put up for review], 审议表决: [debate and vote], 备案公布: [filing and publication]}, constraints: {required: true, enum: [征集民意, 拟定草案, 提请审核, 审议表决, 备案公布]}}
       - {name: 日期, type: date, example: "2024-04-02", role: date, constraints: {required: true}}
       - {name: 说明, type: string, example: 走访 186 户, constraints: {maxLength: 200}}
     primaryKey: [步骤]
-    short: {optional: true}
+    short: {optional: true, keys: {步骤: [stage, step], 日期: [date], 说明: [note]}}
   表决:
     title: 表决
     fields:
@@ -84,7 +84,7 @@ short:
     适用范围: [scope]
     备注: [说明, note, notes, remarks, description]
     条款: [条文, 条目, 规定, 规约, 内容, 正文, 章节, 章, articles, rules, clauses, chapters, sections, provisions, text, content]
-    步骤: [制定过程]
+    步骤: [制定过程, stages]
     表决: [表决情况, 表决结果, vote, votes]
 disclosure:
   category: rules

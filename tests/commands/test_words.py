@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import re
 import subprocess
 from pathlib import Path
@@ -97,6 +98,31 @@ def test_a_build_in_another_language_writes_nothing_and_words_the_cached_finding
     assert "files written: 0," in english.stdout
     assert "「错误」不是数" in chinese.stderr
     assert "Error: “错误” is not a number. Please" in english.stderr
+
+
+def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tmp_path: Path):
+    small = lean_sample(tmp_path, "village_rules")
+    rules = small / "content/qingxi/qingshi/village_rules/2026.yaml"
+    rules.parent.mkdir(exist_ok=True)
+    text = "adopted: 2026-09-25\narticles: [Keep dogs in.]\nstages: [{stage: %s, date: 2026-09-01}]\n"
+    rules.write_text(text % "Writing", "utf-8")
+    comment = html.unescape(asked("en", "check", str(rules), "--format", "markdown", cwd=small).stdout)
+    rules.write_text(text % "Drafting", "utf-8")
+
+    assert "“Step”" in comment and "拟定草案 (Drafting)" in comment
+    assert asked("en", "check", str(rules), cwd=small).returncode == 0
+
+
+def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2020-10.csv"
+    ledger.parent.mkdir(exist_ok=True)
+    text = "date,description,category,income,expense\n2020-10-01,Opening balance,,5,\n2020-10-08,Pump,%s,9,\n"
+    ledger.write_text(text % "Loan", "utf-8")
+    doubt = asked("en", "check", str(ledger), cwd=small).stdout
+    ledger.write_text(text % "Borrowed", "utf-8")
+
+    assert "借入款 (Borrowed)" in doubt and "--map 类别:WORD" in doubt
+    assert "word-doubt" not in asked("en", "check", str(ledger), cwd=small).stdout
 
 
 def test_every_help_is_english_but_for_quoted_words():

@@ -84,7 +84,7 @@ def standard_word(item: DisclosureItem, field: Field, word: str, side: str, line
     from generator._internal.tables.value_spellings import SPELLINGS
 
     stated = [line.standard for line in reversed(lines) if line[:3] == (item.name, field.name, word)]
-    spelt = [standard for standard in standards if word in SPELLINGS.get(standard, ())]
+    spelt = [standard for standard in standards if word.lower() in SPELLINGS.get(standard, ())]
     unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
     unfit.update(item.schema.rows.openings)
     return next((one for one in (*stated, *spelt) if one in standards and one not in unfit), word)

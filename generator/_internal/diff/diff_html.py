@@ -10,7 +10,7 @@ from generator._internal.diff.diff_phrases import column_lines, refusal_text, re
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.table_diff import CellChange, RowAt
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.reports.report_html import render_report
 
 
@@ -64,7 +64,7 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
         *renumbered_lines(manual.renumbered),
     )
     if not (manual.added or manual.removed or manual.changed) or file.kind != FileChangeKind.CHANGED:
-        return _TableView(table.part, lines)
+        return _TableView(translate_term(table.part), lines)
     styles = {"removed": "gone", "added": "new"}
     rows = [(row, styles.get(kind, kind), cells) for kind, row, cells in manual.by_line()]
     grid = [_cells(row, changed, names) for row, _style, changed in rows]
@@ -73,7 +73,7 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
         _RowView(style, row_label(row, table.difference, table.schema), [cells[index] for index in used])
         for (row, style, _changed), cells in zip(rows, grid, strict=True)
     ]
-    return _TableView(table.part, lines, [names[index] for index in used], views)
+    return _TableView(translate_term(table.part), lines, [names[index] for index in used], views)
 
 
 def _cells(row: RowAt, changed: Sequence[CellChange], names: Sequence[str]) -> list[tuple[str | None, str]]:

@@ -14,7 +14,7 @@ from generator._internal.diff.diff_phrases import (
 )
 from generator._internal.diff.diff_text import file_status, summary_lines, table_summary
 from generator._internal.diff.file_diff import TableChange
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.reports.report_formats import quoted
 
 # A bot finds its earlier comment by this line.
@@ -50,7 +50,7 @@ def _file(file: FileDiff) -> Iterator[str]:
     for table in file.changes.tables:
         yield ""
         if table.part:
-            yield f"**{quoted(table.part)}**  "
+            yield f"**{quoted(translate_term(table.part))}**  "
         for line in table_summary(table, file.followed_by):
             yield f"{quoted(line)}  "
         if file.kind == FileChangeKind.CHANGED:

@@ -11,7 +11,7 @@ from generator._internal.diff.match_columns import ColumnMatch
 from generator._internal.diff.running_numbers import step_between
 from generator._internal.diff.table_diff import CellChange, RowAt, TableDiff
 from generator._internal.diff.text_table import CompareProblem
-from generator._internal.messages import _, ngettext, translate_again, translate_term
+from generator._internal.messages import _, glossed, ngettext, translate_again, translate_term
 from generator._internal.model.item import TableSchema
 
 _MONEY = "元"
@@ -24,12 +24,16 @@ def signed(value: Decimal, unit: str) -> str:
     return f"{number} {translate_term(unit)}".strip()
 
 
+def named_cell(column: str, text: str) -> str:
+    """Return a cell after the name of its column, which is singular even if it is also a unit."""
+    return f"{translate_term(column, '1')} {glossed(text)}"
+
+
 def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
     """Return a row's label: its line, its key and its description (the column with the role "lead")."""
     parts = [_("第 {line} 行").format(line=row.line)] if row.line else []
     parts += [
-        f"{translate_term(name)} {cell}"
-        for name, cell in zip(difference.key, difference.key_of(row), strict=True)
+        named_cell(name, cell) for name, cell in zip(difference.key, difference.key_of(row), strict=True)
     ]
     description_column = schema.name_of("lead")
     if (
@@ -46,14 +50,16 @@ def cell_text(cell: CellChange) -> str:
     """Return one cell as old → new, with a placeholder for an empty value."""
     nothing = _("（空）")
     return _("{column} {before} → {after}").format(
-        column=translate_term(cell.column), before=cell.before or nothing, after=cell.after or nothing
+        column=translate_term(cell.column),
+        before=glossed(cell.before) or nothing,
+        after=glossed(cell.after) or nothing,
     )
 
 
 def filled_cells(row: RowAt, difference: TableDiff) -> str:
     """Return a row's cells as text, without its key and its empty cells."""
     cells = zip(difference.columns.names, row.cells, strict=True)
-    parts = [f"{translate_term(name)} {cell}" for name, cell in cells if cell and name not in difference.key]
+    parts = [named_cell(name, cell) for name, cell in cells if cell and name not in difference.key]
     return _("，").join(parts)
 
 

@@ -18,7 +18,7 @@ from generator._internal.diff.diff_phrases import (
 )
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import AmountChange
-from generator._internal.messages import _, join_texts
+from generator._internal.messages import _, join_texts, translate_term
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -55,7 +55,7 @@ def file_lines(file: FileDiff) -> Iterator[str]:
         yield _("没有比较：{reason}").format(reason=refusal_text(file.changes.refusal, file.changes.unread))
     for table in file.changes.tables:
         if table.part:
-            yield _("〔{part}〕").format(part=table.part)
+            yield _("〔{part}〕").format(part=translate_term(table.part))
         yield from table_summary(table, file.followed_by)
         if file.kind == FileChangeKind.CHANGED:
             yield from diff_row_lines(table)

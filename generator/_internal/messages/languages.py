@@ -17,6 +17,7 @@ EXTRA_FACTS: Mapping[str, frozenset[str]] = {
     "{number} 万亿{unit}": frozenset({"full"}),
     "{number} 万亿元": frozenset({"full"}),
     "{month}月{day}日": frozenset({"month_name"}),
+    "第{numeral}条": frozenset({"number"}),
     "{month}月": frozenset({"month_name"}),
     "{year}年{month}月{day}日": frozenset({"month_name"}),
     "{year}年{month}月": frozenset({"month_name"}),

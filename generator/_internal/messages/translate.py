@@ -26,7 +26,9 @@ _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxy
 # One for all threads, unlike the current language.
 _user_language: Language | None = None
 # The placeholders that hold a term of the schemas or the law. All others may hold a record's own words.
-_TERM_FACTS = frozenset({"term", "item", "unit", "basis"})
+_TERM_FACTS = frozenset({"term", "item", "unit", "basis", "round", "less", "more", "target", "what"})
+# Those that hold a column or a choice, which a file may have to spell in Chinese.
+_SPELT_FACTS = frozenset({"column", "columns", "known", "allowed", "category", "likely", "stage"})
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
@@ -62,6 +64,16 @@ def translate_term(text: str, figure: str = "") -> str:
         return language.terms.get(text, text)
     term = _terms.get().get(text, text)
     return FormattedMessage("{term}", {"term": term}, term) if term and _translator.get() else term
+
+
+def glossed(text: str) -> str:
+    """Return a word of a file; in a report in the user's language, a term with its meaning: 现金 (Cash)."""
+    if _user_language is None or _language.get() is not _user_language:
+        return text
+    if isinstance(text, JoinedMessage):
+        return _(text.mark).join(format(glossed(part)) for part in text.parts)
+    meaning = text if isinstance(text, LazyText) else translate_term(text)
+    return text if meaning == text else f"{text} ({meaning})"
 
 
 def desk_term(name: str) -> str:
@@ -270,10 +282,12 @@ def translate_again(fact: object) -> object:
 
 def _reworded(fact: object, *, guesses_terms: bool) -> object:
     if isinstance(fact, FormattedMessage):
-        facts = {
-            name: _reworded(value, guesses_terms=guesses_terms or name in _TERM_FACTS)
-            for name, value in fact.facts.items()
-        }
+        # A command is there to be copied.
+        spelt = () if "--" in fact.message else _SPELT_FACTS
+        facts = {}
+        for name, value in fact.facts.items():
+            shown = glossed(value) if name in spelt and isinstance(value, str) else value
+            facts[name] = _reworded(shown, guesses_terms=guesses_terms or name in _TERM_FACTS)
         number = getattr(fact.message, "number", None)
         message = str(fact.message)
         return (_(message) if number is None else ngettext(message, number)).format(**facts)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from generator._internal.formats.cells.row_words import Role
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import TableSchema
 
@@ -44,10 +44,13 @@ def row_doubt(place: Place, what: str, lines: Sequence[Mapping[str, str]], role:
         answer = _("请写上它的「类别」，没有这一列的加一列。例如表头是 {heading}，这一行写 {line}")
     else:
         answer = _("请写上它的「类别」或「余额」，没有这一列的加一列。例如表头是 {heading}，这一行写 {line}")
-    written = " / ".join(",".join(line.values()) for line in lines)
-    answer = answer.format(heading=",".join(lines[0] if lines else ()), line=written)
+    written = join_texts(" / ", (join_texts(",", map(translate_term, line.values())) for line in lines))
+    answer = answer.format(
+        heading=join_texts(",", map(translate_term, lines[0] if lines else ())), line=written
+    )
     # A row that is named is checked; deleting it would hide a row that was forgotten.
-    names = _("或").join(f"「{name}」" for name in _NAMES.get(role, ())[: None if lines else 1])
+    words = _NAMES.get(role, ())[: None if lines else 1]
+    names = _("或").join(_("「{about}」").format(about=translate_term(word)) for word in words)
     remedy = _("请把它的名称写成{names}").format(names=names) if names else _("请删去这一行")
     return Finding.of("row-doubt", place, what=what, remedy=remedy, answer=answer)
 

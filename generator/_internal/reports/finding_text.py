@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.finding import Finding, Place
 
 SHOWN_ALIKE = 20  # findings listed per file and code; the rest are only counted
@@ -19,7 +19,7 @@ def severity_word(finding: Finding) -> str:
 def where_of(finding: Finding) -> str:
     """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
     place = finding.place
-    column = _("「{column}」").format(column=place.column) if place.column else ""
+    column = _("「{column}」").format(column=translate_term(place.column)) if place.column else ""
     line = _("第 {line} 行").format(line=place.line) if place.line else ""
     start = place.label or line
     return (

@@ -13,7 +13,7 @@ from generator._internal.checks.check import Check
 from generator._internal.checks.check_context import Rows
 from generator._internal.checks.figures import Series, money, series_prefix
 from generator._internal.checks.options import Column, Columns, NumberColumn, NumberColumns, Text
-from generator._internal.messages import N_
+from generator._internal.messages import N_, join_texts, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import COUNTED_UNITS
@@ -97,7 +97,8 @@ class Product(Check):
             computed = reduce(_EXACT.multiply, factors, ONE)
             if computed == stated or (rounded := computed.quantize(step, ROUND_HALF_UP, _EXACT)) == stated:
                 continue
-            terms = " × ".join(f"{name} {factor}" for name, factor in zip(self.of, factors, strict=True))
+            named = zip(map(translate_term, self.of), factors, strict=True)
+            terms = join_texts(" × ", (name + f" {factor}" for name, factor in named))
             place = rows.place(index, self.is_)
             facts = {"factors": terms, "target": self.is_, "computed": rounded, "stated": stated}
             if per_person := self._per_person(table, index, computed, stated):

@@ -18,7 +18,7 @@ from generator._internal.checks.options import (
     Part,
     Texts,
 )
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
@@ -268,7 +268,8 @@ class Stages(Check):
 
     def all_missing(self, resource: Resource) -> Finding:
         """Return the warning that a record shows none of the stages."""
-        return Finding.of("stages-missing", Place(resource.path, 1), stages=_("、").join(self.order))
+        stages = _("、").join(map(translate_term, self.order))
+        return Finding.of("stages-missing", Place(resource.path, 1), stages=stages)
 
     def check(self, rows: Rows) -> Iterator[Finding]:
         """Yield a warning for each stage that is missing or dated before the stage it should follow.

@@ -13,12 +13,15 @@ from generator._internal.diff.table_diff import CellChange, RowAt
 from generator._internal.diff.text_table import is_number
 from generator._internal.history.corrections.correction_kinds import Correction
 from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import current_language
 from generator._internal.model.item import Field
 
 
 def value_text(text: str, column: str, fields: Mapping[str, Field], offices: frozenset[str]) -> str:
     """Return a cell as people say it, unless it is personal: 1,850元, but 304.50元."""
     text, field = redact_text(text, column, offices), fields.get(column)
+    if current_language() and field is not None and text in field.constraints.get("enum", ()):
+        return translate_term(text)
     if field is None or not field.unit or not is_number(text):
         return text or _("（空）")
     whole, _point, decimals = f"{Decimal(text):,f}".partition(".")
@@ -100,7 +103,7 @@ class _RowWording:
         return " ".join(filter(None, parts)) or _("第 {line} 行").format(line=row.line)
 
     def _heading(self, column: str) -> str:
-        return column and translate_term(redact_text(column, "", self._offices))
+        return column and translate_term(redact_text(column, "", self._offices), "1")
 
     def _values(self, column: str, *texts: str) -> str:
         return " → ".join(value_text(text, column, self._fields, self._offices) for text in texts)

@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator._internal.diff.diff_phrases import cell_text
+from generator._internal.diff.diff_phrases import cell_text, named_cell
 from generator._internal.diff.table_diff import CellChange
 from generator._internal.history.rows.row_log import RowLog, VersionDict
-from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages import _, glossed, join_texts, translate_term
 
 
 def row_log_lines(log: RowLog) -> Iterator[str]:
     """Yield each row with its versions, and then what could not be seen."""
     for row in log:
         label = row["label"] and _("「{about}」").format(about=row["label"])
+        key = join_texts(" ", map(glossed, row["row"].split(" ")))
         gone = _("（这一行已经删去）") if row["is_deleted"] else ""
-        yield join_texts(" ", filter(None, (row["title"], row["part"], row["row"], label))) + gone
+        yield join_texts(" ", filter(None, (row["title"], translate_term(row["part"]), key, label))) + gone
         for version in row["versions"]:
             heading, *lines = version_lines(version)
             yield from (f"  {heading}", *(f"      {line}" for line in lines))
@@ -34,7 +35,7 @@ def version_lines(version: VersionDict) -> Iterator[str]:
     if version["kind"] in ("changed", "renumbered"):
         yield from map(cell_text, cells)
     else:
-        yield _("，").join(f"{translate_term(cell.column)} {cell.before or cell.after}" for cell in cells)
+        yield _("，").join(named_cell(cell.column, cell.before or cell.after) for cell in cells)
     if version["reason"] or version["kind"] in ("changed", "removed"):
         yield _("原因：{reason}").format(reason=version["reason"] or _("未说明原因"))
     reviewed = version["reviewed"] and _("{role}审核").format(role=version["reviewed"])

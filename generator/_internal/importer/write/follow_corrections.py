@@ -135,7 +135,7 @@ def _balance_changes(carried: CarriedTable) -> Iterator[str]:
             if first != other
         ]
         if changes:
-            yield account_prefix(old, was) + "，".join(changes)
+            yield account_prefix(old, was) + _("，").join(changes)
 
 
 def following_note(title: str) -> str:

@@ -6,6 +6,7 @@ from datetime import date
 from typing import NamedTuple
 
 from generator._internal.formats.cells.article_numbers import UNNUMBERED, usual_label
+from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.model.table import Table
 from generator._internal.site.parts.html_tables import paragraphs
@@ -61,7 +62,8 @@ def read_articles(table: Table) -> tuple[Article, ...]:
     for position, record in enumerate(table.records(), 1):
         number, label, title, text, heading, former = (str(record.get(name) or "") for name in names)
         count = int(number) if number.isdecimal() else position
-        label = "" if label == UNNUMBERED else label or (usual_label(count) if number.isdecimal() else number)
+        usual = _("第{numeral}条").format(numeral=usual_label(count)[1:-1], number=count)
+        label = "" if label == UNNUMBERED else label or (usual if number.isdecimal() else number)
         opens = paragraphs(heading) if heading != chapter else ()
         chapter = heading or chapter
         cited = " ".join((*paragraphs(chapter), label))

@@ -233,7 +233,7 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
     for table in correction.changes.tables:
         edits = table.entered
         if summary := edits_text(table):
-            yield f"{table.part} {summary}".strip()
+            yield f"{translate_term(table.part)} {summary}".strip()
         elif edits.effects and not edits:
             yield _("没有直接改动，余额变了")
         for line in (*column_lines(table.difference.columns), *renumbered_lines(edits.renumbered)):
