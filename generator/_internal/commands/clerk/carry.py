@@ -68,7 +68,7 @@ def _change_lines(table: CaughtUp) -> Iterator[str]:
             (_("支出"), old.expense, new.expense),
             (_("期末"), old.closing, new.closing),
         )
-        if changes := [f"{word} {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
+        if changes := [word + f" {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
             yield account_prefix(table.old, old) + _("，").join(changes)
     if not table.keeps_layout:
         yield _("已改写成规范写法：{path}").format(path=table.old.path)
