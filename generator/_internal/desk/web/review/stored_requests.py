@@ -19,14 +19,16 @@ from generator._internal.messages import _
 
 
 def convert_stored_requests(office: SubmissionService, config: CountyConfig, now: datetime) -> None:
-    """Turn each such file into a submission; one that is refused for now stays, and the log says why."""
+    """Turn each such file into a submission; the log names any other, which stays if it may yet pass."""
     folder = office.home / "follow-ups"
     for path in sorted((*folder.glob("*.posting.json"), *folder.glob("*.revert.json"))):
         try:
             if not office.deletions.is_owed(path):
                 _convert(office, config, path, now)
-        except (LapsedError, ValueError, KeyError, TypeError):
-            pass  # nobody could have signed it
+        except LapsedError as problem:
+            log_problem(f"{path.name}: {problem}")
+        except (ValueError, KeyError, TypeError) as damage:  # its text may quote what was typed
+            log_problem(f"{path.name}: {type(damage).__name__}")
         except (GitRefusedError, OSError) as problem:
             log_problem(problem)
             continue
