@@ -157,7 +157,12 @@ def test_published_tables_are_filtered_within_the_auditors_places(desk: Desk, co
 
     assert tables(auditor, "period=2026-09&corrected=on") == ["qingshi/finance/2026-09"]
     assert tables(auditor, "village=zhuyuan&item=finance&period=2026-08") == ["zhuyuan/finance/2026-08"]
+    assert sorted(tables(auditor, "village=qingxi&item=finance&period=2026-08")) == [
+        "qingshi/finance/2026-08",
+        "zhuyuan/finance/2026-08",
+    ]
     assert tables(auditor, "period=<b>") == []
+    assert "核算单位 村集体" in auditor.get("/records/qingshi/finance/2026-09").text
     assert {table.split("/")[0] for table in tables(neighbour, "")} == {"zhuyuan"}
     assert auditor.post("/records", {"reference": SENTENCE}).onward == "/records/qingshi/finance/2026-09/006"
     assert "没有找到" in neighbour.post("/records", {"reference": SENTENCE}).text

@@ -94,11 +94,21 @@ def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county)
         ("subsidies", "subsidies", "惠农补贴", "写明是哪一种"),
         ("words", "income_wordsword", "光伏", "请填写「归到」"),
         ("thresholds", "thresholds.cash_limit", "50,00", "用数字写"),
+        ("thresholds", "thresholds.cash_limit", "5.000元", "用数字写"),
+        ("thresholds", "thresholds.cash_limit", "-2万", "用数字写"),
     ):
         refused = send(administrator, page, {name: text, "act": "save"})
         assert said in refusal(refused)
         assert (refused.field(name), "<script>" in refused.html) == (text, False)
     assert (county / FILE).read_bytes() == before
+
+
+def test_a_limit_is_typed_as_the_notice_writes_it(administrator):
+    typed = {"thresholds.large_expense": "2.5万元", "thresholds.cash_limit": "1,000元"}
+
+    preview = send(administrator, "thresholds", typed).text
+
+    assert re.findall(r"改成 (\S+) 元", preview) == ["25000", "1000"]
 
 
 def test_two_administrators_meet_only_in_the_same_box(desk, administrator, county):

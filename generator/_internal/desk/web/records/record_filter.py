@@ -1,4 +1,4 @@
-"""Narrows a list of published work to the village, item and period that the request names."""
+"""Narrows a list of published work to the village or township, item and period that the request names."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from flask import request
 from generator._internal.desk.web.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import village_choices
 from generator._internal.model.period import Period
+from generator._internal.records.find_files import TOWNSHIP
 from generator._internal.records.record_path import RecordPath
 
 _Entry = TypeVar("_Entry")
@@ -22,7 +23,9 @@ def filtered(
     records = {(one.name, one.stem): one for _entry, one, _is_corrected in entries if one.item}.values()
     periods = {span for one in records for span in (one.period, Period.holding(one.period.start, "year"))}
     village, item, period = (request.args.get(name) for name in ("village", "item", "period"))
-    folders = {one.folder for one in snapshot.county.villages if one.slug == village}
+    places = snapshot.county.villages
+    chosen = {one.folder for one in places if one.slug == village}
+    folders = chosen | {one.folder for one in places if f"{one.township}/{TOWNSHIP}" in chosen}
     spans = [span for span in periods if span.text == period]
     within = {one for one in periods for span in spans if span.start <= one.start and one.end <= span.end}
     wants_corrected = "corrected" in request.args

@@ -15,6 +15,7 @@ from generator._internal.config.desk_settings import Column, Setting
 from generator._internal.desk.submissions.contacts import is_office_number
 from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import aspect_digest
@@ -22,7 +23,7 @@ from generator._internal.privacy.detectors.person_names import names_person
 
 Row = tuple[str, ...]
 _LONGEST = 60
-_AMOUNT = re.compile(r"([0-9]{1,12}|[0-9]{1,3}(?:,[0-9]{3}){1,3})(\.[0-9]{1,2})?")
+_AMOUNT = re.compile(r"[0-9]{1,12}(\.[0-9]{1,2})?")
 _MOBILE = re.compile(r"1[3-9][0-9](?:[- ]?[0-9]{4}){2}")
 
 
@@ -107,8 +108,11 @@ def _digest(rows: Iterable[Row]) -> str:
 
 def _tidy(column: Column, cell: str) -> str:
     text = (cell if column.kind == "text" else unicodedata.normalize("NFKC", cell)).strip()
-    amount = text.removesuffix(_("元")).strip()
-    return amount.replace(",", "") if column.kind == "amount" and _AMOUNT.fullmatch(amount) else text
+    if column.kind != "amount" or (amount := read_amount(text)) is None:
+        return text
+    # 5.000 may be a mistyped 5,000, so only a multiplied number loses its zeros.
+    number = amount.number if amount.unit in ("", "元") else amount.number.normalize()
+    return f"{number:f}" if _AMOUNT.fullmatch(f"{number:f}") else text
 
 
 def _validate(column: Column, cell: str, label: str) -> None:
