@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -67,6 +68,18 @@ def test_months_are_approved_in_their_order(clerk, october):
     assert (refused.status, f'href="{october}"' in refused.html) == (409, True)
     assert "2026年10月的账还在等审核" in refused.text
     assert [reviewed(clerk, one).status for one in (october, later)] == [302, 302]
+
+
+def test_a_month_waits_for_one_returned_earlier_until_that_is_given_up(clerk, october):
+    reviewed(clerk, october, act="return", reason="金额不对")
+    soon = clerk.context.clock() + timedelta(minutes=5)
+    clerk.context.clock = lambda: soon
+    later = submit(clerk, november())
+
+    assert "那一份却没有公开" in reviewed(clerk, later).text
+
+    clerk.post(f"/done/{october[-16:]}/dismiss", {"kind": "dismissal"})
+    assert reviewed(clerk, later).status == 302
 
 
 def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):

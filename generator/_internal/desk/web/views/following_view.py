@@ -8,6 +8,7 @@ from generator._internal.checks.calendar.obligations import nil_lines
 from generator._internal.checks.succession import outside_text
 from generator._internal.desk.submissions.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.follow_ups import FollowUpKind
 from generator._internal.desk.web.build_submission import changes_of
 from generator._internal.desk.web.import_cache import FOLLOWING_CODES, ImportedUpload
 from generator._internal.desk.web.preview_site import DraftChange
@@ -150,15 +151,24 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
         return [
             OtherTableNotice(text.format(period=tables[0].period.title), True, submission_slug(other.name))
         ]
-    unapproved = (one for one in context.submissions() if one.state is not SubmissionStatus.LANDED)
-    since = (one for one in unapproved if one.moment >= submission.moment)
-    for _other, _village, (*_earlier, table) in months.before(submission.paths, since):
+    for _other, _village, (*_earlier, table) in months.before(
+        submission.paths, _awaited(context, submission)
+    ):
         settled = {one.period for one in package.of_item(table.item.name)}
         settled |= {read_stem(line.stem)[0] for line in nil_lines(package, table.item.name)}
         if table.period not in settled:
             text = _("这一份接着{period}的账算，那一份却没有公开。请等它重新交来、通过，或者把这一份也退回。")
             return [OtherTableNotice(text.format(period=table.period.title), True)]
     return []
+
+
+def _awaited(context: AppContext, submission: Submission) -> Iterator[Submission]:
+    """Yield what has fallen through since ``submission`` came, and what is sent back and not given up."""
+    follow_ups = context.follow_ups()
+    for one in {one.paths: one for one in reversed(context.submissions())}.values():
+        is_owed = one.is_sent_back and not follow_ups.get(submission_slug(one.name), FollowUpKind.DISMISSAL)
+        if is_owed or (one.state is not SubmissionStatus.LANDED and one.moment >= submission.moment):
+            yield one
 
 
 def _period_notices(context: AppContext, change: DraftChange, package: Package) -> Iterator[OtherTableNotice]:
