@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 from html import unescape
 from pathlib import Path
 
@@ -124,6 +125,24 @@ def test_a_row_waits_for_a_spreadsheet_of_the_same_table_and_is_kept(clerk, coun
 
 def hand_in_status(clerk: Clerk, page: Page) -> int:
     return clerk.post(f"{work_of(page)}/submit", {"version": page.field("version"), "role": "报账员"}).status
+
+
+@pytest.mark.parametrize("way", ["another row", "typed again", "taken up"])
+def test_a_row_is_compared_only_with_its_own_return(clerk, way):
+    enrolled(clerk)
+    hand_in(clerk, ask(clerk, "路灯不亮"))
+    returned = waiting(clerk)
+    reviewed(clerk, returned, act="return", reason="写清是哪一组")
+    soon = clerk.context.clock() + timedelta(minutes=5)
+    clerk.context.clock = lambda: soon
+
+    if way == "taken up":
+        form = clerk.follow(clerk.post(f"/submissions/{returned[-16:]}/take-up"))
+        hand_in(clerk, send(clerk, form, {"诉求": "三组路灯不亮"}))
+    else:
+        hand_in(clerk, ask(clerk, "路灯不亮" if way == "typed again" else "水管漏水"))
+
+    assert ("写清是哪一组" in clerk.get(waiting(clerk)).text) == (way != "another row")
 
 
 def test_a_returned_row_comes_back_alone_and_drops_nothing_published_since(clerk, county):

@@ -12,9 +12,14 @@ from generator._internal.desk.submissions.submission_service import (
     SubmissionStatus,
 )
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.board.follow_ups import FollowUpKind
 from generator._internal.desk.web.import_cache import ImportedUpload
+from generator._internal.desk.web.rows.row_drafts import is_typed
 from generator._internal.desk.web.rows.same_day_events import content_of, is_same_event
 from generator._internal.desk.web.table_location import TablePath, is_event
+from generator._internal.desk.web.views.submission_view import submission_slug
+from generator._internal.importer.import_row import numbered_column, rows_in
+from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _
 from generator._internal.records.stored_files import record_key
 
@@ -64,9 +69,26 @@ def returned_before(
             break
         if other.state is SubmissionStatus.RETURNED:
             theirs = content_of(context, other, record_key(path))
+            if is_typed(context.office, submission) and not (
+                context.follow_ups().get(submission_slug(other.name), FollowUpKind.TAKE_UP)
+                or _own_rows(context, submission, location) & _own_rows(context, other, location)
+            ):
+                continue
             if not (item.is_document and is_event(item)) or is_same_event(item, content, theirs):
                 return other.answer, theirs
     return None
+
+
+def _own_rows(context: AppContext, submission: Submission, location: TablePath) -> set[tuple[str, ...]]:
+    """Return the keys of the rows that it adds or changes; of one that took the next number, all cells."""
+    path, item = location.display_path, location.item
+    base = rows_in(context.office.bases_of(submission.name).get(path), item, path)
+    before = {key_of(item.schema, row): row for row in base or ()}
+    return {
+        key if key in before or not numbered_column(item) else tuple(row.values())
+        for row in rows_in(content_of(context, submission, record_key(path)), item, path) or ()
+        if row != before.get(key := key_of(item.schema, row))
+    }
 
 
 def period_of(path: str) -> str:
