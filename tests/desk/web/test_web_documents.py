@@ -333,6 +333,13 @@ def test_a_text_that_does_not_say_what_it_is_asks_once(clerk: Clerk):
     assert shown_fields(page)["正文"] == "明天停水。"
 
 
+def test_a_clerk_of_one_village_need_not_choose_it_for_a_text(desk):
+    page = desk.person("clerk").put_in("无题.txt", "大家好\n明天停水。\n".encode())
+
+    choice = page.html.partition('<select name="village"')[2].partition("</select>")[0]
+    assert (choice.count("<option"), "青石村" in choice) == (1, True)
+
+
 def test_a_text_that_cannot_be_read_is_reported_and_the_form_keeps_what_was_typed(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), NOTICE, text=(BytesIO(b"\xd0\xcf\x11\xe0old"), "旧.doc"))
 
