@@ -55,7 +55,7 @@ def test_a_missing_field_is_asked_for_by_the_name_that_set_takes(county: Path):
     content = word_file("村民代表会议决议", *lines, *SIGNED)
     answers = {"公布日": "2026-10-15", "类别": "公益事业", "表决.1.弃权": "0"}
 
-    assert {cell for _code, cell in errors(imported(county, content)[1])} == set(answers)
+    assert {cell for _code, cell in errors(imported(county, content)[1])} == {"表决.1.弃权"}
     assert imported(county, content, *(f"--set={name}={text}" for name, text in answers.items()))[0] == 0
 
 

@@ -23,6 +23,7 @@ from tests.support.desk.clerks import (
     waiting,
 )
 from tests.support.flags.books import books_of, ledger
+from tests.support.git.repositories import Repo
 
 OCTOBER = "/records/qingshi/finance/2026-10"
 HEAD = "序号,日期,摘要,主体,账户,类别,收入,支出,结余"
@@ -64,7 +65,9 @@ def tables(person: Clerk, query: str) -> list[str]:
     return re.findall(r'href="/records/([^"]+)"', person.get(f"/records?{query}").html)
 
 
-def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(desk: Desk):
+def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(county: Path, tmp_path: Path):
+    Repo(county / "content_private").commit("名单")  # as on a server
+    desk = Desk(county, tmp_path / "home")
     clerk, supervisor, auditor = map(desk.person, ("clerk", "supervisor", "auditor"))
     first = approve(clerk, supervisor, 368)
     address = approve(clerk, supervisor, 386, reason="抄错了")
