@@ -206,6 +206,15 @@ def test_a_difference_from_the_passbook_stops_a_sheet_unless_it_has_a_reason():
     assert explained.verdict.tallies[0].outstanding().endswith("相差 1,600.00：工资未兑付")
 
 
+@pytest.mark.parametrize(("paid", "agrees"), [("850", True), ("500", False)])
+def test_one_payment_proves_the_schemes_that_add_up_to_it(paid: str, agrees: bool):
+    rows = ("姓名|补贴项目|金额", "田某甲|耕地地力保护补贴|500", "田某乙|农机购置补贴|350")
+
+    report = sheet("石桥村2026年第四季度补贴发放公示表", *rows, figures=[GivenFigure(Decimal(paid))])
+
+    assert [(table.is_sound, table.is_proved) for table in report.placed] == [(agrees, agrees)] * 2
+
+
 def test_a_figure_for_an_account_that_the_sheet_lacks_stops_it():
     report = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING), ("现金",))])
 

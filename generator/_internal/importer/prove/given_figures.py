@@ -34,6 +34,9 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
         ]
         if len(matching) == 1:
             _compare(*matching[0], figure)
+        elif _is_total_of(figure, [table.verdict.tallies[index] for table, index in matching]):
+            for table, index in matching:
+                _compare(table, index, replace(figure, amount=table.verdict.tallies[index].result))
         elif not any(table.state == ImportState.HELD for table in tables):
             choices = _("；").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
             for table in tables:
@@ -48,6 +51,12 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegiste
     if not reasons or "说明" in entry.missing:
         return entry
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)
+
+
+def _is_total_of(figure: GivenFigure, tallies: Sequence[TableSums]) -> bool:
+    """Return whether one payment covers these lists, as when a sheet was split by scheme."""
+    are_lists = bool(tallies) and all(sums.opening is None and sums.given is None for sums in tallies)
+    return are_lists and sum(sums.result for sums in tallies) == figure.amount
 
 
 def _compare(table: ImportedTable, index: int, figure: GivenFigure) -> None:
