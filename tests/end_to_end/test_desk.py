@@ -211,6 +211,7 @@ def test_a_photographed_printout_and_a_covered_receipt_are_seen_as_the_village_w
     watched.press(page.get_by_role("link", name="下一步：看看公开后的样子"))
     village = page.frame_locator("iframe.phone-frame")
     assert "614,703.18" in village.locator("article").inner_text()
+    village.locator(".lead summary", has_text="修水渠").click()
     village.locator("details.receipts summary").first.click()
     shown = village.locator("details.receipts img").first.evaluate("one => one.src")
     text = "".join(line.text for line in read_picture(page.request.get(shown).body()).lines)
