@@ -25,7 +25,9 @@ from typing import Any, ClassVar, Literal
 from playwright.sync_api import Browser, ViewportSize, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[1]
-_BROWSER = os.environ.get("CHROMIUM") or shutil.which("chromium") or "chromium-browser"
+# The whole browser loads pages of its own beside ours, which on two cores takes time from what is measured.
+_NAMES = ("chromium-headless-shell", "chromium", "chromium-browser")
+_BROWSER = os.environ.get("CHROMIUM") or next(filter(shutil.which, _NAMES), "chromium")
 CHROMIUM = shutil.which(_BROWSER) or _BROWSER
 LOCK = ROOT / "requirements" / "lighthouse"
 TOOLS = ROOT / "build" / "lighthouse"
