@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from generator._internal.commands.terminal import in_user_edition
 from tests.support.browser.web_servers import free_port
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed
@@ -53,3 +54,10 @@ def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path
         pages = [wait_for(url, "青石村") for url in re.findall(r"审计页在 (\S+)", said.read_text("utf-8"))]
 
     assert pages == [(small / "site-audit/index.html").read_text("utf-8")] * count
+
+
+def test_the_address_that_is_printed_is_of_the_user_s_edition_if_there_is_one(tmp_path: Path, monkeypatch):
+    monkeypatch.setenv("CUNWU_LANG", "en")
+    assert in_user_edition(tmp_path, "") == ""
+    (tmp_path / "en").mkdir()
+    assert in_user_edition(tmp_path, "") == "en/"

@@ -138,3 +138,10 @@ def test_a_language_that_does_not_exist_is_one_message(small: Path):
 
     assert result.returncode == 3
     assert "xx" in result.stderr and "Traceback" not in result.stderr
+
+
+def test_an_annotation_names_the_column_in_the_user_s_language(small: Path):
+    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
+    ledger.write_text("date,description,income,expense\n2026-10-08,Rent,8OOO,\n", encoding="utf-8")
+
+    assert ",line=2,title=Income cell-type::" in asked("en", "check", "--format=github", cwd=small).stdout

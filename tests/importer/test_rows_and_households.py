@@ -111,3 +111,10 @@ def test_money_taken_back_for_last_year_is_asked_about():
     report = imported(LAND, "户主,补贴金额,扣回上年多发;田某甲,550,50;李某乙,330,30")
 
     assert stops(report) == ["C2:sheet-column-matters"]
+
+
+def test_an_english_column_that_is_left_out_is_named_as_it_was_written():
+    report = imported(LAND, "Name,Amount,Date paid;Li Mou,285,2026-10-10")
+
+    left = [one.finding for _file, one in report.all_findings() if one.finding.code == "sheet-heading-left"]
+    assert [finding.facts["heading"] for finding in left] == ["Date paid"]

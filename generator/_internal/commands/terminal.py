@@ -5,10 +5,12 @@ from __future__ import annotations
 import os
 import re
 import sys
+from pathlib import Path
 
 import click
 
 from generator._internal.messages import _, for_user
+from generator._internal.messages.languages import ASKED, SOURCE
 from generator._internal.system.console import Console
 from generator._internal.system.verbose import is_verbose
 
@@ -89,3 +91,9 @@ def _coloured(text: str, lead: str = "") -> str:
 
 
 TERMINAL = Console(say, warn, _begin_step)
+
+
+def in_user_edition(site: Path, page: str) -> str:
+    """Return the address of ``page`` in the user's language, if the folder ``site`` has that edition."""
+    translated = f"{os.environ.get(ASKED) or SOURCE}/{page}"
+    return translated if (site / translated).is_dir() else page

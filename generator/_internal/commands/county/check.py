@@ -27,7 +27,7 @@ from generator._internal.commands.common_options import (
 from generator._internal.commands.terminal import detail, draw_progress, warn
 from generator._internal.config.county_config import load_config
 from generator._internal.git.repository_health import require_readable_head
-from generator._internal.messages import N_, _, for_user
+from generator._internal.messages import N_, _, for_user, translate_term
 from generator._internal.model.finding import Finding, SetupError
 from generator._internal.model.publication_log import SET_UP
 from generator._internal.reports.finding_json import masked, printed_finding
@@ -290,7 +290,8 @@ def annotation(finding: Finding) -> str:
     location = f"file={_escaped(finding.place.file, ':,')}"
     if finding.place.line:
         location += f",line={finding.place.line}"
-    title = _escaped(f"{finding.place.column or ''} {finding.code}".strip(), ":,")
+    column = for_user(translate_term(finding.place.column or ""))
+    title = _escaped(f"{column} {finding.code}".strip(), ":,")
     text = _escaped(for_user(finding.message + _("。") + finding.hint))
     return f"::{finding.severity} {location},title={title}::{text}"
 

@@ -14,7 +14,7 @@ from generator._internal.audit.builder.county_audit import AUDIT_STEP
 from generator._internal.builder.build_county import BuildPaths, run_build
 from generator._internal.commands.common_options import as_of_option, effective_date, root_option
 from generator._internal.commands.county.build import print_report
-from generator._internal.commands.terminal import draw_progress, say, warn
+from generator._internal.commands.terminal import draw_progress, in_user_edition, say, warn
 from generator._internal.config.own_site.mkdocs_file import MkDocsFile
 from generator._internal.config.settings import load_settings
 from generator._internal.messages import N_, _
@@ -50,7 +50,8 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
             warn(_("设置有误：{problem}").format(problem=error))
 
     sources = preview().sources
-    say(_("请用浏览器打开 http://127.0.0.1:{port}/ ，按 Ctrl+C 结束").format(port=port))
+    address = f"http://127.0.0.1:{port}/{in_user_edition(paths.site, '')}"
+    say(_("请用浏览器打开 {address} ，按 Ctrl+C 结束").format(address=address))
     with serving_audit_site(paths.audit, say) if load_settings(root).is_demo else nullcontext():
         serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import time
 from collections.abc import Iterator
@@ -29,10 +28,9 @@ from generator._internal.commands.server.publish_common import (
     push_option,
     sign_option,
 )
-from generator._internal.commands.terminal import detail, say, warn
+from generator._internal.commands.terminal import detail, in_user_edition, say, warn
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.messages import N_, _
-from generator._internal.messages.languages import ASKED, SOURCE
 from generator._internal.publish.mirrors.hosting_limits import exceeded_limits
 from generator._internal.publish.mirrors.known_mirrors import note_target
 from generator._internal.publish.releases.check_release import ReleaseProblems
@@ -181,8 +179,7 @@ def _changed_pages(config: CountyConfig, county: County, result: PublishResult) 
         record = stored_subject(path, config)
         page = f"{slugs.get(record.village)}/{record.name}/{record.stem}/"
         if record.item and (result.folder / page).is_dir():
-            translated = f"{os.environ.get(ASKED) or SOURCE}/{page}"
-            yield translated if (result.folder / translated).is_dir() else page
+            yield in_user_edition(result.folder, page)
 
 
 def _publish_or_hold(

@@ -86,7 +86,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "item-unknown": Wording(
         N_("没有「{item}」这个公开项目，文件夹里的文件没有读"),
-        N_("请检查文件夹名；新项目要先写 schemas/{item}.yaml"),
+        N_("请照 cunwu items 列出的代号改文件夹名；新项目要先写 schemas/{item}.yaml"),
         example="fishpond | item=fishpond",
     ),
     "item-must-be-private": Wording(

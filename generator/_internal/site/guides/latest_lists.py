@@ -12,6 +12,7 @@ from typing import NamedTuple
 from generator._internal.messages import _
 from generator._internal.model.resource import Resource
 from generator._internal.site.answers.time_spans import begun
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village.period.expired_list import lookup_sentence
 from generator._internal.site.village_data import VillageData
 
@@ -59,5 +60,6 @@ def _link(village_data: VillageData, resource: Resource) -> LatestList:
         state = _("只公开合计")
     elif display and village_data.has_come(display.start):
         last, state = display.end if display.is_running else None, _("公示已结束")
-    url, closed = village_data.resource_url(resource), _("{text}。").format(text=state) + lookup_sentence()
+    url = village_data.resource_url(resource)
+    closed = join_sentences(_("{text}。").format(text=state), lookup_sentence())
     return LatestList(resource.title, url, _schemes(resource), bool(resource.item.schemes), last, closed)

@@ -49,9 +49,12 @@ def ledger_figure(value: Decimal, unit: str) -> str:
     return amount(value) if money_factor(unit) else close_to_unit(f"{value.normalize():,f}", unit)
 
 
-def join_sentences(first: str, second: str) -> str:
-    """Return two sentences, one after the other: Chinese leaves nothing between them, other languages do."""
-    return _("{first}{second}").format(first=first, second=second)
+def join_sentences(*sentences: str) -> str:
+    """Return sentences one after the other: Chinese leaves nothing between them, other languages do."""
+    text = ""
+    for sentence in filter(None, sentences):
+        text = _("{first}{second}").format(first=text, second=sentence) if text else sentence
+    return text
 
 
 def rounded_amount(value: Decimal | None, unit: str = YUAN) -> str:

@@ -42,7 +42,7 @@ def township_answers_file(
             township,
             (*late, *unpublished),
             (_("{township}哪个村没有按时公开？"), *(who + what for who in _WHICH for what in _LATE)),
-            join_sentences(*behind) if all(behind) else "".join(behind) or none_late,
+            join_sentences(*behind) or none_late,
             *remarks.values(),
             _(
                 "迟没迟，只算有规定期限的，按各村自己登记的张贴日子；没有规定期限的，补上了就不再列出。不排名次。"

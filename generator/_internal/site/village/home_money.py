@@ -15,7 +15,7 @@ from generator._internal.site.answers.time_spans import DEBTS, STATEMENTS
 from generator._internal.site.answers.village_answers import item_answers
 from generator._internal.site.ledger_summary import SIDES, LedgerSummary, by_period
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import rounded_amount
+from generator._internal.site.parts.number_text import join_sentences, rounded_amount
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.ledger_charts import (
     BalanceLine,
@@ -68,7 +68,7 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     newest, balance, statement = last.resource, answers.get("balance"), None
     if newest.item.name == STATEMENTS:
         statement = ListLink(
-            "".join((*passing_remarks(passing_sums([last])), _("看原表，下载"))),
+            join_sentences(*passing_remarks(passing_sums([last])), _("看原表，下载")),
             newest.title,
             None,
             village_data.resource_url(newest),

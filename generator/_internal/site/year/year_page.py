@@ -23,7 +23,14 @@ from generator._internal.site.answers.year_answers import no_year_before, not_co
 from generator._internal.site.households.comparison_url import comparison_url
 from generator._internal.site.ledger_summary import LedgerSummary, by_period, is_classified
 from generator._internal.site.parts.links import ListLink
-from generator._internal.site.parts.number_text import YUAN, amount, in_unit, month_day, rounded_amount
+from generator._internal.site.parts.number_text import (
+    YUAN,
+    amount,
+    in_unit,
+    join_sentences,
+    month_day,
+    rounded_amount,
+)
 from generator._internal.site.renderer import Renderer
 from generator._internal.site.village_data import VillageData
 from generator._internal.site.year.bill_parts import (
@@ -158,7 +165,7 @@ def year_view(
         return YearView(title, span, remarks, "", links)
     is_over = village_data.is_past(date(year.year, 12, 31))
     is_whole = is_over and len(months_of(one.resource.period for one in year.summaries)) == 12
-    source = _("{span}的「{item}」。").format(span=span, item=item_title) + _source_note(year)
+    source = join_sentences(_("{span}的「{item}」。").format(span=span, item=item_title), _source_note(year))
     debts, debts_remark = _debts(village_data, year, is_newest=year is years[0])
     households = village_data.village.households or 0
     lead = _lead(village_data, year, span, item_title)
@@ -169,7 +176,7 @@ def year_view(
         title=title,
         span=span,
         remarks=lead.remarks,
-        source=source + _("收支按账上记的类别算。") + _("以万计的数是四舍五入的。"),
+        source=join_sentences(source, _("收支按账上记的类别算。"), _("以万计的数是四舍五入的。")),
         links=links,
         answer=lead._replace(lines=(), brief=_("一共收入 {amount}。").format(amount=yuan(year.income))),
         sides=side_rows(year.summaries[-1], year.income, year.expense),

@@ -182,7 +182,8 @@ class BlockDraft:
 
     def say_left(self, label: HeadingLabel) -> None:
         """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""
-        self.say("sheet-heading-left", label)
+        quoted = {"heading": label.original} if label.original and self.heading(label) != HIDDEN else {}
+        self.say("sheet-heading-left", label, None, **quoted)
         if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
             self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
 

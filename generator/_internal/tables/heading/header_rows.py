@@ -31,13 +31,15 @@ _MIN_COLUMN_NUMBERS = 3
 class HeadingLabel:
     """The heading of one column: its ``lower`` text, and the ``upper`` ones joined ("" for none).
 
-    The lower text stands ``down`` rows below the first row of the heading.
+    The lower text stands ``down`` rows below the first row of the heading. ``original`` is the
+    writer's own text, where ``lower`` is its translation.
     """
 
     column: int
     upper: str
     lower: str
     down: int = 0
+    original: str = ""
 
     @property
     def text(self) -> str:

@@ -13,7 +13,12 @@ from generator._internal.tables.table_reading import TableReading
 
 def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
     """Return ``table`` with the glossary's words and units in its heading."""
-    labels = tuple(replace(one, lower=vocabulary.in_chinese(one.lower)) for one in table.heading.labels)
+    labels = tuple(
+        replace(one, lower=word, original=one.lower)
+        if (word := vocabulary.in_chinese(one.lower)) != one.lower
+        else one
+        for one in table.heading.labels
+    )
     return replace(table, heading=replace(table.heading, labels=labels))
 
 

@@ -24,7 +24,7 @@ from generator._internal.messages import N_, _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import Resource
 from generator._internal.site.parts.charts import BarChart, bar_chart
-from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.number_text import day, join_sentences
 
 Row = Mapping[str, Any]
 
@@ -134,7 +134,7 @@ def _turnout(resource: Resource, statutes: Statutes, count: Row, *, is_first: bo
     if count.get("proxies"):
         text += _("。其中委托投票 {proxies} 人").format(proxies=count["proxies"])
     if None in (count["returned"], count["valid"], count["invalid"]):
-        return _("{text}。").format(text=text) + _stated(count, {})
+        return join_sentences(_("{text}。").format(text=text), _stated(count, {}))
     ballots = _("。收回选票 {returned} 张，有效票 {valid} 张，废票 {invalid} 张。")
     return text + ballots.format(**count)
 

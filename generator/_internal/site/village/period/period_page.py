@@ -47,6 +47,7 @@ from generator._internal.site.parts.links import ListLink
 from generator._internal.site.parts.number_text import (
     day,
     day_beside,
+    join_sentences,
     ledger_figure,
     month_day,
     month_of,
@@ -350,7 +351,9 @@ def _reconciled_note(village_data: VillageData, resource: Resource) -> str:
     if mark is None:
         return ""
     explained = _("有 {count} 处没有直接对上，靠的是对账人的说明。").format(count=mark.explained)
-    return _("对账核的是存款的金额和余额，不证明钱给了谁。") + (explained if mark.explained else "")
+    return join_sentences(
+        _("对账核的是存款的金额和余额，不证明钱给了谁。"), explained if mark.explained else ""
+    )
 
 
 def _lead(village_data: VillageData, resource: Resource) -> Answer | None:

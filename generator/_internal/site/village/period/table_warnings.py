@@ -11,6 +11,7 @@ from generator._internal.messages.findings.legal_findings import STATUTES
 from generator._internal.model.finding import Finding
 from generator._internal.model.resource import Resource
 from generator._internal.site.ledger_summary import is_classified
+from generator._internal.site.parts.number_text import join_sentences
 
 
 def public_warnings(resource: Resource) -> list[Finding]:
@@ -58,7 +59,7 @@ def unchecked_of(resource: Resource) -> str:
         said.append(_("这里的结余是按收支算出的。"))
     if not is_classified(resource) and len(set(table.keys(table.schema.rows.accounts or ()))) > 1:
         said.append(_("没有写类别的各笔都算作收支，账户之间转的钱也在内。"))
-    return "".join((*said, *dict.fromkeys(word_notes(resource).values())))
+    return join_sentences(*said, *dict.fromkeys(word_notes(resource).values()))
 
 
 def word_notes(resource: Resource) -> dict[int, str]:
