@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator._internal.system.file_stats import RACY_NS
-from tests.bench.county import refresh_index, write_county
+from tests.bench.county import refresh_index, write_county, write_set_up
 from tests.bench.measure import RunFailed
 from tests.bench.names import ROOT
 from tests.bench.roads import Pipeline, Road, Server, run
@@ -117,6 +117,7 @@ def _compare(commit: str, villages: int, parts: Sequence[str], folder: Path) -> 
     sources = {folder / "old": folder / "source", folder / "new": ROOT}
     pythons = {side: _python_for(source, side / "venv") for side, source in sources.items()}
     county = write_county(folder / "county", villages)
+    write_set_up(county, folder / "source")  # an older program refuses newer schemas
     for part in parts:
         yield from PARTS[part](county, pythons)
 

@@ -50,13 +50,13 @@ def write_county(folder: Path, villages: int = VILLAGES) -> Path:
         _empty(folder)
         marker.write_text("{}", encoding="utf-8")
         _write_content(folder, villages)
-        _write_promises(folder)
+        write_set_up(folder)
         _seal(folder)
         # `cunwu init` makes a repository of the private root too.
         _commit(folder / "content")
         _commit(folder / "content_private")
         marker.write_text(stamp, encoding="utf-8")
-    _write_promises(folder)
+    write_set_up(folder)
     return folder
 
 
@@ -76,12 +76,13 @@ def _empty(folder: Path) -> None:
     folder.mkdir(parents=True)
 
 
-def _write_promises(folder: Path) -> None:
+def write_set_up(folder: Path, source: Path = ROOT) -> None:
+    """Give the county the schemas and settings of the checkout at ``source``."""
     for name in ("schemas", "site_config"):
         shutil.rmtree(folder / name, ignore_errors=True)
-        shutil.copytree(ROOT / name, folder / name)
-    if (ROOT / "mkdocs.yml").exists():
-        shutil.copy(ROOT / "mkdocs.yml", folder / "mkdocs.yml")
+        shutil.copytree(source / name, folder / name)
+    if (source / "mkdocs.yml").exists():
+        shutil.copy(source / "mkdocs.yml", folder / "mkdocs.yml")
     path = folder / "site_config" / "county.yaml"
     settings = yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.BaseLoader) | SETTINGS
     # Compared with, but not exceeded by, the sums that are made up.
