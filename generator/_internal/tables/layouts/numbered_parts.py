@@ -5,7 +5,6 @@ A part is a row whose amount is already included in the row above, so it must no
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -19,6 +18,7 @@ from generator._internal.tables.rows.figure_line import FigureLine, Likeness
 _SUBITEM_MARK = lazy_regex(
     r"\s*(?:[①-⒇]|[(（][0-9]{1,2}[)）]|[0-9]{1,2}[)）]|[a-h][.、)）]|[·•]|[-—－]+\s*[^\W0-9])"
 )
+_SUBNUMBER = lazy_regex(r"([^.-]+)[.-]0*[^0]")
 
 
 @frozen
@@ -85,5 +85,5 @@ def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
 
 def _is_subnumber(number: str, whole: str) -> bool:
     """Return whether a number is 2.1 or 2-1 below 2; 2.0 is not."""
-    above = normalise_label(whole)
-    return above.isdigit() and re.match(rf"{above}[.-]0*[^0]", normalise_label(number)) is not None
+    found = _SUBNUMBER.match(normalise_label(number))
+    return found is not None and found[1].isdigit() and found[1] == normalise_label(whole)
