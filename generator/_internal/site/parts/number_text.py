@@ -49,10 +49,10 @@ def ledger_figure(value: Decimal, unit: str) -> str:
     return amount(value) if money_factor(unit) else close_to_unit(f"{value.normalize():,f}", unit)
 
 
-def join_sentences(*sentences: str) -> str:
+def join_sentences(first: str = "", second: str = "", *more: str) -> str:
     """Return sentences one after the other: Chinese leaves nothing between them, other languages do."""
-    text = ""
-    for sentence in filter(None, sentences):
+    text = first
+    for sentence in filter(None, (second, *more)):
         text = _("{first}{second}").format(first=text, second=sentence) if text else sentence
     return text
 
