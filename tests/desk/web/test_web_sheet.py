@@ -280,9 +280,8 @@ def test_a_sheet_of_500_rows_is_answered_within_a_second(clerk: Clerk):
         # Of the processor, not of the wall: other work on the machine is not the desk's.
         started = time.process_time()
         page = clerk.put_in("账.csv", content)
-        answered = time.process_time()
         clerk.mend(page, {"H4": "1"})
-        spent.append(max(answered - started, time.process_time() - answered))
+        spent.append(time.process_time() - started)
 
     assert min(spent) < 1
 
