@@ -176,7 +176,7 @@ class Vocabulary:
 
     def _find(self, upper: str, lower: str) -> Field | None:
         found = self.field_called(upper + lower)
-        if found is not None:
+        if found is not None or not upper:
             return found
         # 上年 over 金额 is another amount than the one that is asked for.
         found = (
@@ -186,9 +186,9 @@ class Vocabulary:
         )
         if found is not None:
             return found
-        if upper and normalise_label(lower) in _AMOUNT:
+        if normalise_label(lower) in _AMOUNT:
             return self.field_called(upper)
-        found = self.field_called(upper) if upper and without_brackets(lower)[0] in _TOTALS else None
+        found = self.field_called(upper) if without_brackets(lower)[0] in _TOTALS else None
         return found if found is not None and found.is_numeric else None
 
     def days_of(self, label: str) -> list[Field]:

@@ -49,6 +49,7 @@ _RATE = lazy_regex(
 COUNTERS = {"人": ("名", "位", "票"), "张": ("票", "份"), "票": ("张",)}
 
 
+@lru_cache(maxsize=8192)
 def split_measure(text: str) -> tuple[str, str]:
     """Return a quantity's number and its non-monetary unit, or "": 80 and 平方米 of 80㎡."""
     text = normalise_label(text)

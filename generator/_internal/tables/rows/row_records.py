@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from generator._internal.formats.cells.amounts import written
-from generator._internal.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
+from generator._internal.formats.cells.cell_parser import Answer, CellProblem, ParseOptions, read_cell
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, parse_cell_name, text_cell
 from generator._internal.formats.cells.header_names import side_marked
 from generator._internal.formats.cells.normalise_label import normalise_label
@@ -116,6 +116,7 @@ class ReadContext:
     ``constants`` are values for fields that the sheet lacks, ``added`` the indexes of such columns.
     ``filled`` maps vertically merged cells to their top cell. ``has_open_columns``: the column mapping has
     errors. ``is_record``: see ``Answers``. A table that ``has_own_heading`` is headed as cunwu writes it.
+    ``parsed`` holds what a cell gave in a field with a factor, since most columns repeat a few values.
     """
 
     grid: Grid
@@ -133,6 +134,7 @@ class ReadContext:
     is_record: bool = False
     has_own_heading: bool = False
     heading_width: int = 0
+    parsed: dict[tuple[Cell, str, Decimal | None], Answer] = field(default_factory=dict)
 
     def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:
         """Add the finding ``code`` at a cell, row or column."""
@@ -308,10 +310,14 @@ def _cell_at(context: ReadContext, row: int, column: MappedColumn) -> Cell:
 def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int) -> str:
     if column.shared:
         cell = text_cell(part_of_term(cell.text, column.shared))
-    if context.is_record:
-        parsed = spell(cell.text, column.field, context.options, column.factor)
-    else:
-        parsed = read_cell(cell, column.field, context.options, column.factor)
+    key = (cell, column.field.name, column.factor)
+    parsed = context.parsed.get(key)
+    if parsed is None:
+        if context.is_record:
+            parsed = spell(cell.text, column.field, context.options, column.factor)
+        else:
+            parsed = read_cell(cell, column.field, context.options, column.factor)
+        context.parsed[key] = parsed
     if isinstance(parsed, str):
         return parsed
     finding = problem_finding(context.reporter, parsed, column.field, row, column.index)
