@@ -13,7 +13,7 @@ from generator._internal.config.translations import load_language
 from generator._internal.messages import use_language
 from generator._internal.model.period import Period
 from generator._internal.publish.serving_rules import temporary_pages_pattern
-from generator._internal.site.parts.number_text import day, in_unit, month_day, rounded_amount
+from generator._internal.site.parts.number_text import close_to_unit, day, in_unit, month_day, rounded_amount
 from tests.support.sample import ROOT
 
 
@@ -41,6 +41,7 @@ def test_ten_thousands_are_written_out_as_they_were_rounded(value: str, said: st
 def test_a_figure_stands_beside_its_unit():
     assert in_unit("12,345.60", "元") == "¥12,345.60"
     assert in_unit("3.50", "亩") == "3.50 mu"
+    assert [close_to_unit(n, "月") for n in ("1", "1.5", "3")] == ["1 month", "1.5 months", "3 months"]
 
 
 def test_days_and_periods_have_their_months_by_name():

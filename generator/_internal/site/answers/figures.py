@@ -20,7 +20,7 @@ from generator._internal.model.item import Field, TableSchema
 from generator._internal.model.table import Table
 from generator._internal.site.answers.named_persons import names_somebody
 from generator._internal.site.parts.html_tables import format_cell
-from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit
+from generator._internal.site.parts.number_text import YUAN, day, exact_amount, in_unit, measure_word
 
 _MOST_LISTED = 6
 _MONTHS = 12
@@ -191,7 +191,7 @@ def _cell(rows: Rows, field: Field, value: Any, blank: int = 0) -> Figure | None
     # Without a unit of its own, a column has that of its rows, and sacks are not added to quilts.
     units = set(rows.cells(rows.schema.name_of("measure") or ""))
     if units == {_MONTH}:
-        units = {_("个月")}
+        units = {measure_word("", _MONTH)}
     return number(value, units.pop(), blank) if len(units) == 1 and None not in units else None
 
 

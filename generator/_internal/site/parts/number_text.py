@@ -7,7 +7,7 @@ from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
 from generator._internal.formats.cells.units import money_factor
-from generator._internal.messages import N_, _, translate_term
+from generator._internal.messages import N_, _, ngettext, translate_term
 from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.period import month_name
 
@@ -40,8 +40,14 @@ def close_to_unit(figure: str, unit: str) -> str:
     """Return a figure with its unit as a cell has it, in Chinese without a space: 3个月."""
     if unit == YUAN:
         return _("{figure}元").format(figure=figure)
-    word = _("个月") if unit == "月" else translate_term(unit, figure)
-    return _("{figure}{unit}").format(figure=figure, unit=word).strip()
+    return _("{figure}{unit}").format(figure=figure, unit=measure_word(figure, unit)).strip()
+
+
+def measure_word(figure: str, unit: str) -> str:
+    """Return the unit of a row's quantity as it follows ``figure``: 个月 for 月."""
+    if unit != "月":
+        return translate_term(unit, figure)
+    return ngettext("个月", int(figure) if figure.isdecimal() else 0)
 
 
 def ledger_figure(value: Decimal, unit: str) -> str:

@@ -15,7 +15,7 @@ from generator._internal.model.table import ZERO, Table
 from generator._internal.site.answers.answer_rows import has_doubtful_total
 from generator._internal.site.answers.time_spans import begun
 from generator._internal.site.entitlement.calculator import calculator_script
-from generator._internal.site.parts.number_text import YUAN, day_beside, exact_amount, in_unit
+from generator._internal.site.parts.number_text import YUAN, day_beside, exact_amount, in_unit, measure_word
 from generator._internal.site.public_table import Totals, totals_of_closed
 from generator._internal.site.templating.escaping import escape_html
 from generator._internal.site.village.period.expired_list import until_notice
@@ -136,8 +136,8 @@ def names_with_working(table: Table) -> Mapping[str, list[str]]:
 
 
 def _working(rate: Decimal, quantity: Decimal | None, measure: str) -> str:
-    unit = _("个月") if measure == "月" else translate_term(measure)
-    working = f"{_yuan(rate)}×{in_unit(_number(quantity), unit)}" if quantity else ""
+    figure = _number(quantity) if quantity else ""
+    working = f"{_yuan(rate)}×{in_unit(figure, measure_word(figure, measure))}" if figure else ""
     return f'<small data-how="{escape_html(working)}"></small>'
 
 
