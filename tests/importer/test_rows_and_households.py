@@ -118,3 +118,18 @@ def test_an_english_column_that_is_left_out_is_named_as_it_was_written():
 
     left = [one.finding for _file, one in report.all_findings() if one.finding.code == "sheet-heading-left"]
     assert [finding.facts["heading"] for finding in left] == ["Date paid"]
+
+
+@pytest.mark.parametrize("answered", ["Handout (10k yuan)", "Handout(10kyuan)", "Handout(万元)"])
+def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it(answered: str):
+    answers = {answered: "金额", "Plot (ha)": "数量"}
+    report = imported(LAND, "Name,Plot (ha),Handout (10k yuan);Li Mou,2,0.33", **answers)
+
+    assert (column(report, "金额"), column(report, "单位")) == (["3300.00"], ["公顷"])
+
+
+@pytest.mark.parametrize(
+    "heading", ["Grant (fen)", "Grant (1000 yuan)", "Grant (last year)", "Grant USD", "补贴（美元）"]
+)
+def test_no_amount_is_guessed_from_a_heading_whose_note_is_not_understood(heading: str):
+    assert stops(imported(LAND, f"Name,{heading};Li Mou,285")) == ["B2:sheet-heading-unknown"]

@@ -21,8 +21,9 @@ ENTRIES = f"2026-10-07,Lease,800,\n2026-10-15,{REPAIR},,300\n"
         f"{HEAD},B/F,{SEPTEMBER},\n{ENTRIES}2026-10-31,Balance carried forward,{SEPTEMBER + 500},\n",
         f'Date,Type,Item,amount_yuan\n"Oct 7, 2026",IN,Lease,800\n15-Oct-26,Expense,{REPAIR},300\n',
         f'"Unit: 10,000 yuan"\n{HEAD}2026-10-07,Lease,0.08,\n2026-10-15,{REPAIR},,0.03\n',
+        f"Accounts (in 1000 yuan)\n{HEAD}2026-10-07,Lease,0.8,\n2026-10-15,{REPAIR},,0.3\n",
     ],
-    ids=["total", "both languages", "opening", "closing", "type and amount", "scaled"],
+    ids=["total", "both languages", "opening", "closing", "type and amount", "scaled", "scaled by its title"],
 )
 def test_a_ledger_gives_its_entries(text: str):
     record = committed(text)
@@ -61,3 +62,39 @@ def test_a_list_gives_names_areas_and_amounts():
     texts = committed(f"No.,Household Head,area_mu,Rate (yuan/mu),Amount\n{rows}", LIST).table.texts
 
     assert [list(texts[name]) for name in ("单位", "金额")] == [["亩", "亩"], ["190.00", "285.00"]]
+
+
+@pytest.mark.parametrize(
+    ("unit", "worth"),
+    [
+        (" (thousand yuan)", 1_000),
+        (" (CNY '000)", 1_000),
+        (" in thousands of yuan", 1_000),
+        (" (ten thousand yuan)", 10_000),
+        ("_wan", 10_000),
+        (" RMB million", 1_000_000),
+        (" (100 million yuan)", 100_000_000),
+    ],
+)
+def test_a_scale_holds_in_a_heading_and_is_never_passed_over_in_a_title(unit: str, worth: int):
+    headed = committed(f"date,description,income{unit},expense{unit}\n{ENTRIES}")
+    stated = committed(f"Unit: {unit.strip(' _()')}\n{HEAD}{ENTRIES}")
+
+    assert flows_of(headed) == flows_of(stated) == [800 * worth, -300 * worth]
+    assert errors_of(committed(f"Village accounts{unit}\n{HEAD}{ENTRIES}")) == [(1, "sheet-units-differ")]
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Accounts of Qingshui Wan",
+        "Unit: Wan'an",
+        "Unit: Kangle",
+        "Budget 2 million yuan",
+        "Budget 10000 yuan",
+    ],
+)
+def test_a_name_or_a_sum_is_no_scale(title: str):
+    record = committed(f"{title}\n{HEAD}{ENTRIES.replace('Lease', 'Lease (10k yuan)')}")
+
+    assert (errors_of(record), flows_of(record)) == ([], [800, -300])

@@ -7,7 +7,7 @@ from collections.abc import Container, Iterable
 from generator._internal.formats.cells.date_parser import MONTH_NAME
 from generator._internal.formats.cells.normalise_label import folded
 from generator._internal.formats.cells.row_words import balance_role, proposed_role
-from generator._internal.formats.cells.units import MEASURES, money_factor
+from generator._internal.formats.cells.units import MEASURES, money_factor, split_scale
 from generator._internal.system.lazy_regex import lazy_regex
 
 _LONGEST = 80
@@ -34,14 +34,22 @@ class Glossary:
         """
         if not self._may_know(text) or folded(text) in self._words:
             return self._word(text)
+        word, unit = self._split_unit(text)
+        return f"{word if folded(word) in kept else self._word(word)}({unit})" if unit else text
+
+    def with_unit(self, text: str) -> str:
+        """Return a heading with only its unit in Chinese: Plot (ha) is Plot(公顷)."""
+        word, unit = self._split_unit(text) if self._may_know(text) else (text, "")
+        return f"{word}({unit})" if unit else text
+
+    def _split_unit(self, text: str) -> tuple[str, str]:
+        word, scale = split_scale(text)
         parts = _LAST_WORD.fullmatch(text.strip())
-        unit = self._word(parts[2] or parts[3]) if parts else ""
-        if parts and unit in MEASURES and folded(parts[1]).endswith("per"):
-            return text
-        if parts and (unit in MEASURES or money_factor(unit.partition("/")[0])):
-            word = parts[1] if folded(parts[1]) in kept else self._word(parts[1])
-            return f"{word}({unit})"
-        return text
+        if scale or not parts:
+            return word, scale
+        unit = self._word(parts[2] or parts[3])
+        is_measure = unit in MEASURES and not folded(parts[1]).endswith("per")
+        return (parts[1], unit) if is_measure or money_factor(unit.partition("/")[0]) else (text, "")
 
     def label(self, text: str) -> str:
         """Return the Chinese for a cell that only names a side, a sum or a balance; any other as it is."""

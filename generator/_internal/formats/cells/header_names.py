@@ -141,10 +141,12 @@ class Vocabulary:
         return Glossary(self.schema.glossary)
 
     def in_chinese(self, heading: str) -> str:
-        """Return a heading in the glossary's words, unless the schema or the clerk knows it as it is."""
-        is_known = folded(heading) in self._names or self.answer(heading) is not None
-        if is_known:
+        """Return a heading in the glossary's words, unless the schema or the clerk knows its own."""
+        if folded(heading) in self._names:
             return heading
+        if self.answer(heading) is not None:
+            translated = self.glossary.with_unit(heading)
+            return translated if self.answer(translated) == self.answer(heading) else heading
         both = _BILINGUAL.fullmatch(heading)
         if both and (self.field_called(both[2]) or self.glossary.heading(both[2]) == both[1]):
             return both[1]
@@ -152,7 +154,8 @@ class Vocabulary:
 
     @cached_property
     def _confirmed(self) -> dict[str, str]:
-        return {normalise_label(heading): name for heading, name in self.confirmed.items()}
+        translated = {self.glossary.with_unit(heading): name for heading, name in self.confirmed.items()}
+        return {normalise_label(heading): name for heading, name in {**translated, **self.confirmed}.items()}
 
     @cached_property
     def serial_field(self) -> Field | None:

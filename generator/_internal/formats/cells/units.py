@@ -33,10 +33,20 @@ _UNIT = (
 _UNITS = lazy_regex(_UNIT)
 # 万元 is a unit wherever no number appears before it; 元 also ends words, so it needs 单位 or brackets.
 _UNIT_STATEMENT = lazy_regex(r"(?<![制报填工算])单位[^。;]{0,24}|\((?:人民币)?[元万]\)|^万$")
-_ENGLISH_SCALE = lazy_regex(
-    "(?i:(?:units?:|(?:^|[(]|amounts|figures)in)(?:CNY|RMB)?"
-    "(?:(10,?000|10k|ten-?thousand)|1,?000|thousand)(?![,0-9]))"
+_CURRENCY = "(?:yuan|cny|rmb|¥)"
+_NO_NAME = rf"(?=[ _]?{_CURRENCY}|[)\]]|$)"  # Wan'an is a village
+# The name of each group is the unit that its words stand for.
+_SCALE = (
+    f"(?:{_CURRENCY}[ _]?)?(?:(?P<亿元>(?:100|hundred)[ _]?million)|(?P<百万元>million)"
+    f"|(?P<万元>10[, ]?000|10[ _]?k|(?:ten|10)[ _-]?thousand|wan{_NO_NAME})"
+    f"|(?P<千元>thousand|(?P<sum>1[, ]?000)|['’]?000|k{_NO_NAME}))s?(?:[ _]?(?:of[ _]?)?{_CURRENCY})?"
 )
+_SCALE_STATEMENT = lazy_regex(
+    f"(?i)(?:units? ?: ?(?:in )?|(?:^|[(]|amounts |figures )in ){_SCALE}(?![a-z0-9]|,[0-9])"
+)
+# After a plain space a scale needs its currency, and digits are a sum: Opening balance 10,000 yuan.
+_AFTER_SPACE = f"(?<![0-9])[ /](?=.{{0,24}}{_CURRENCY})(?!.{{0,8}}000)"
+_ENDS_IN_SCALE = lazy_regex(rf"(?i)(?:(?P<in>[ _(\[]in[ _])|[_(\[]|{_AFTER_SPACE}){_SCALE}[)\]]?$")
 _ENDS_IN_UNIT = lazy_regex("(?<![0-9])([十百千万亿]{1,2}元)$")
 _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
@@ -88,9 +98,24 @@ def unit_called(factor: Decimal) -> str:
     return next((unit for unit, worth in _FACTORS.items() if worth == factor), "")
 
 
+def _spaced(text: str) -> str:
+    return " ".join(map(normalise_label, text.split()))
+
+
+def split_scale(text: str, *, or_sum: bool = False) -> tuple[str, str]:
+    """Return an English text without the scale at its end, and that unit or "": Rent, 千元 of Rent ('000).
+
+    Allowance (1,000 yuan) may as well name a sum, and counts only with ``or_sum``.
+    """
+    found = _ENDS_IN_SCALE.search(_spaced(text)) if text.lower() != text.upper() else None
+    if found is None or (found["sum"] and not found["in"] and not or_sum):
+        return text, ""
+    return found.string[: found.start()].rstrip(" ,"), str(found.lastgroup)
+
+
 def stated_factors(text: str) -> list[Decimal]:
     """Return the factor of each unit of money that a text states: 单位：亩、万元."""
-    words = _ENGLISH_SCALE.sub(lambda scale: "(万元)" if scale[1] else "(千元)", normalise_label(text))
+    words = normalise_label(_SCALE_STATEMENT.sub(lambda scale: f"({scale.lastgroup})", _spaced(text)))
     plain = {unit for match in _UNIT_STATEMENT.finditer(words) for unit in _UNITS.findall(match[0])}
     units = (unit for unit in _UNITS.findall(words) if len(unit) > 1 or unit in plain)
     return list(dict.fromkeys(filter(None, map(money_factor, units))))
@@ -109,6 +134,8 @@ def unit_counted(heading: str) -> str:
 
 def unit_of_heading(heading: str) -> str:
     """Return the unit in a heading's brackets, or the unit of money at its end; "" for none."""
+    if scale := split_scale(heading)[1]:
+        return scale
     brackets = without_brackets(heading)[1]
     if not brackets:
         ending = _ENDS_IN_UNIT.search(normalise_label(heading))

@@ -9,7 +9,7 @@ from decimal import Decimal
 from generator._internal.formats.cells.amounts import read_amount
 from generator._internal.formats.cells.grid import Grid, Kind
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.formats.cells.units import stated_factors, unit_called
+from generator._internal.formats.cells.units import money_factor, split_scale, stated_factors, unit_called
 from generator._internal.model.frozen import frozen
 from generator._internal.system.lazy_regex import lazy_regex
 from generator._internal.tables.cell_findings import CellFinding, FindingFactory
@@ -74,7 +74,8 @@ def settle_unit(
     factor = general[0].factor if general else Decimal(1)
     unbound = [c for block in plan.blocks for c in block.columns if c in money and c.factor is None]
     factors = {column.factor or factor for column in money}
-    clashing = [mention for mention in general if mention.factor != factor and unbound]
+    hinted = () if general else _scales_in_titles(grid, table.title_rows)
+    clashing = [mention for mention in (*general, *hinted) if mention.factor != factor and unbound]
     clashing += _named_in_entries(grid, table.rows, money) if factors == {1} else ()
     for doubtful in [
         *clashing,
@@ -128,6 +129,14 @@ def _mentions(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
                 if "元" in text or "万" in text or (text[:1].isascii() and " " in text):
                     yield from (_Mention(row, column, text, factor) for factor in stated_factors(text))
                 label = cell.text if cell.text.rstrip(":： ").endswith("单位") else ""
+
+
+def _scales_in_titles(grid: Grid, rows: Sequence[int]) -> Iterator[_Mention]:
+    """Yield each English title that may state a unit or a sum: Road grant (10,000 yuan)."""
+    for row in rows:
+        for column, cell in enumerate(grid.rows[row]):
+            if factor := money_factor(split_scale(cell.text, or_sum=True)[1]):
+                yield _Mention(row, column, cell.text, factor)
 
 
 def _named_in_entries(grid: Grid, rows: Sequence[int], money: Sequence[MappedColumn]) -> Iterator[_Mention]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from itertools import permutations
 
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
+from generator._internal.formats.cells.units import FOREIGN_MONEY
 from generator._internal.importer.recognise.columns.column_sums import (
     is_in_ratio,
     is_product,
@@ -214,6 +215,10 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
 
 def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     """Return whether the extra words are filler, or this is the only candidate for a needed field."""
+    # The glossary has translated the English units that it knows.
+    has_unread_note = any(note.lower() != note.upper() for note in without_brackets(label.text)[1])
+    if column.unit == "元" and (has_unread_note or FOREIGN_MONEY.search(label.text)):
+        return False
     if _FILLER_WORDS.fullmatch(_extra_words(label, column)) or column.role == "standard":
         return True
     cells = draft.cells
