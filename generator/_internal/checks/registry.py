@@ -127,7 +127,8 @@ def require_valid_checks(catalogue: Catalogue) -> None:
     Checks across items come last, so that a mistake is reported in the schema that makes it.
     """
     items = [item for versions in catalogue.versions.values() for item in versions]
-    if list(map(id, items)) == list(map(id, _last_valid)):
+    # A statement's item is made anew by every load, around the same schema.
+    if [(id(one.schema), one) for one in items] == [(id(one.schema), one) for one in _last_valid]:
         return
     for across in (False, True):
         for item in items:
