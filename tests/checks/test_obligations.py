@@ -290,6 +290,7 @@ def without_rows(package: Package) -> Package:
         ),
     ],
 )
+@pytest.mark.usefixtures("sweep")
 def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: date | None):
     config, packages = sample_packages()
     days = [date(2025, 12, 20) + ONE_DAY * number for number in range(330)]

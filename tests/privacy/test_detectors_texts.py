@@ -671,6 +671,7 @@ def test_the_tables_are_long_enough():
     assert len(QUIET) >= 150
 
 
+@pytest.mark.usefixtures("sweep")
 def test_nothing_is_missed_and_nothing_is_false(capsys: pytest.CaptureFixture[str]):
     rng = random.Random(20261122)
     missed: list[str] = []

@@ -73,6 +73,7 @@ def assert_read_alike(root: Path, item: str) -> None:
         assert (values_of(fixed), fixed.written) == (values_of(one.table), None), ways
 
 
+@pytest.mark.usefixtures("sweep")
 def test_a_register_saved_in_any_way_has_the_same_lines():
     config, packages = sample_packages()
     package = max(packages, key=lambda package: len(package.register))

@@ -22,7 +22,7 @@ def follow(reader: Reader, page: str) -> str:
     return "".join(reader.follow(block).stdout for block in blocks_of(page) if block.language == "sh")
 
 
-def test_the_tutorial_publishes_four_subjects_and_an_auditor_finds_its_correction(tmp_path: Path):
+def test_the_tutorial_publishes_four_subjects_and_a_correction(tmp_path: Path):
     reader = Reader(tmp_path)
     said = follow(reader, "tutorial")
 
@@ -37,6 +37,11 @@ def test_the_tutorial_publishes_four_subjects_and_an_auditor_finds_its_correctio
         "subsidy/2026Q3--farmland": "张某甲",
     }.items():
         assert words in (tmp_path / "www/current/qingshi" / address / "index.html").read_text("utf-8")
+
+
+def test_an_auditor_finds_the_tutorial_s_correction(tmp_path: Path, installed: Path):
+    reader = Reader(tmp_path, program=installed)
+    follow(reader, "tutorial")
 
     audited = follow(reader, "auditors")
 

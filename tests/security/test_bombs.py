@@ -72,6 +72,7 @@ ATTACKS: dict[str, tuple[str, Callable[[], str], set[str]]] = {
 
 
 @pytest.mark.parametrize("name", ATTACKS)
+@pytest.mark.usefixtures("sweep")
 def test_a_workbook_that_would_fill_the_memory_is_refused_in_little_of_it(name: str):
     part, make, codes = ATTACKS[name]
     content = _with_part(part, make())

@@ -81,7 +81,7 @@ def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
 
 
 @pytest.fixture(scope="module")
-def city(config: Any) -> City:
+def city(config: Any, sweep: None) -> City:
     return made(config, VILLAGES)
 
 

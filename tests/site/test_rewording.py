@@ -60,6 +60,7 @@ def published(county: SmallCounty, random: Random) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("seeds", with_soak((7, 25), 25))
+@pytest.mark.usefixtures("sweep")
 def test_other_words_change_no_sum_and_no_claim(county: SmallCounty, seeds: int):
     first = published(county, Random(0))
 

@@ -2,23 +2,26 @@
 
 A test is of the second tier if it lies in one of ``_SYSTEM_FOLDERS``, takes one of ``_SYSTEM_FIXTURES``, or
 lies in one of ``_ROAD_FOLDERS`` and takes a temporary folder. Fixtures of its fixtures count.
+A test that Hypothesis runs is a sweep without asking for that fixture.
 """
 
 from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
+from hypothesis import is_hypothesis_test
 
 TESTS = Path(__file__).parents[1]
 FIRST, SYSTEM, BOTH = "first", "system", "both"
 
 # Their modules import the browser or the picture reader, so the first tier does not even collect them.
 _SYSTEM_FOLDERS = ("end_to_end", "formats/ocr", "pipelines")
-_SYSTEM_FIXTURES = frozenset({"system_tools", "sample"})
+_SYSTEM_FIXTURES = frozenset({"system_tools", "sample", "sweep"})
 # What needs a disk here walks a whole road; tests/scenarios/ holds the first tier's walks.
 _ROAD_FOLDERS = (
     *("audit", "bench", "builder", "commands", "desk", "exports", "git", "history", "importer"),
@@ -34,14 +37,22 @@ def system_tools() -> None:
     """Let a test count on Linux, and on the programs, libraries and fonts of `make test-system`."""
 
 
-def tier_of(path: Path, fixtures: Collection[str]) -> str:
-    """Return the tier of a test in the module ``path`` that takes ``fixtures``."""
+@pytest.fixture(scope="session")
+def sweep() -> None:
+    """Let a test try a rule on random or oversized input, or on every item or day in turn."""
+
+
+def tier_of(item: pytest.Function) -> str:
+    """Return the tier of a test."""
+    path, fixtures = item.path, item.fixturenames
+    is_property = is_hypothesis_test(item.obj) or item.get_closest_marker("hypothesis")
     is_walk = _lies_in(path, _ROAD_FOLDERS) and "tmp_path_factory" in fixtures
     needs_more = _lies_in(path, _SYSTEM_FOLDERS) or not _SYSTEM_FIXTURES.isdisjoint(fixtures)
-    return SYSTEM if is_walk or needs_more else FIRST
+    return SYSTEM if is_walk or needs_more or is_property else FIRST
 
 
-def _lies_in(path: Path, folders: Collection[str]) -> bool:
+@cache
+def _lies_in(path: Path, folders: tuple[str, ...]) -> bool:
     return any(path.is_relative_to(TESTS / folder) for folder in folders)
 
 
@@ -69,7 +80,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
     """Leave out the tests of the tier that was not asked for."""
-    is_asked = {item: config.option.tier in (BOTH, tier_of(item.path, item.fixturenames)) for item in items}
+    is_asked = {item: config.option.tier in (BOTH, tier_of(item)) for item in items}
     config.hook.pytest_deselected(items=[item for item in items if not is_asked[item]])
     items[:] = [item for item in items if is_asked[item]]
 
@@ -78,7 +89,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
 def pytest_runtest_protocol(item: pytest.Function) -> Iterator[None]:
     """Hold a test of the first tier to its programs, also on a machine that has all the others."""
     global _is_guarding  # noqa: PLW0603 (an audit hook cannot be taken away)
-    _is_guarding = tier_of(item.path, item.fixturenames) == FIRST and not item.get_closest_marker("soak")
+    _is_guarding = tier_of(item) == FIRST and not item.get_closest_marker("soak")
     try:
         return (yield)
     finally:

@@ -74,6 +74,7 @@ def with_odd_cells(table: Table, chance: random.Random) -> Table:
 
 
 @pytest.mark.parametrize("seed", range(6))
+@pytest.mark.usefixtures("sweep")
 def test_no_red_flag_breaks_on_empty_or_extreme_cells_or_on_missing_tables(seed: int):
     (config, packages), chance = sample_packages(), random.Random(seed)
     results = []

@@ -84,6 +84,7 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
     }
 
 
+@pytest.mark.usefixtures("sweep")
 def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
     catalogue, lost = load_config(ROOT).catalogue, []
     for path in DOCUMENTS:
