@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -31,4 +32,5 @@ def books(config: CountyConfig) -> dict[str, VillageData]:
 
 @pytest.fixture(scope="session")
 def sites(books: dict[str, VillageData]) -> dict[str, Site]:
-    return {name: draw(village_data) for name, village_data in books.items()}
+    # A copy has none of the answers that earlier tests asked for outside a site, without its terms.
+    return {name: draw(replace(village_data)) for name, village_data in books.items()}
