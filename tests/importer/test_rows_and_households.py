@@ -129,7 +129,8 @@ def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it(answered: str)
 
 
 @pytest.mark.parametrize(
-    "heading", ["Grant (fen)", "Grant (1000 yuan)", "Grant (last year)", "Grant USD", "补贴（美元）"]
+    "heading",
+    ["Grant (fen)", "Grant (¥10000)", "Grant (1000 yuan)", "Grant (last year)", "Grant USD", "补贴（美元）"],
 )
 def test_no_amount_is_guessed_from_a_heading_whose_note_is_not_understood(heading: str):
     assert stops(imported(LAND, f"Name,{heading};Li Mou,285")) == ["B2:sheet-heading-unknown"]

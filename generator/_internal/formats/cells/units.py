@@ -39,7 +39,7 @@ _NO_NAME = rf"(?=[ _]?{_CURRENCY}|[)\]]|$)"  # Wan'an is a village
 _SCALE = (
     f"(?:{_CURRENCY}[ _]?)?(?:(?P<亿元>(?:100|hundred)[ _]?million)|(?P<百万元>million)"
     f"|(?P<万元>10[, ]?000|10[ _]?k|(?:ten|10)[ _-]?thousand|wan{_NO_NAME})"
-    f"|(?P<千元>thousand|(?P<sum>1[, ]?000)|['’]?000|k{_NO_NAME}))s?(?:[ _]?(?:of[ _]?)?{_CURRENCY})?"
+    f"|(?P<千元>thousand|1[, ]?000|['’]?000|k{_NO_NAME}))s?(?:[ _]?(?:of[ _]?)?{_CURRENCY})?"
 )
 _SCALE_STATEMENT = lazy_regex(
     f"(?i)(?:units? ?: ?(?:in )?|(?:^|[(]|amounts |figures )in ){_SCALE}(?![a-z0-9]|,[0-9])"
@@ -47,6 +47,8 @@ _SCALE_STATEMENT = lazy_regex(
 # After a plain space a scale needs its currency, and digits are a sum: Opening balance 10,000 yuan.
 _AFTER_SPACE = f"(?<![0-9])[ /](?=.{{0,24}}{_CURRENCY})(?!.{{0,8}}000)"
 _ENDS_IN_SCALE = lazy_regex(rf"(?i)(?:(?P<in>[ _(\[]in[ _])|[_(\[]|{_AFTER_SPACE}){_SCALE}[)\]]?$")
+# 10,000 yuan is the usual English for 万元; ¥10,000 is not.
+_MAY_BE_SUM = lazy_regex(r"1[, ]?000(?!0)|10[, ]?000[)\]]")
 _ENDS_IN_UNIT = lazy_regex("(?<![0-9])([十百千万亿]{1,2}元)$")
 _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
@@ -108,7 +110,7 @@ def split_scale(text: str, *, or_sum: bool = False) -> tuple[str, str]:
     Allowance (1,000 yuan) may as well name a sum, and counts only with ``or_sum``.
     """
     found = _ENDS_IN_SCALE.search(_spaced(text)) if text.lower() != text.upper() else None
-    if found is None or (found["sum"] and not found["in"] and not or_sum):
+    if found is None or (_MAY_BE_SUM.search(found[0]) and not found["in"] and not or_sum):
         return text, ""
     return found.string[: found.start()].rstrip(" ,"), str(found.lastgroup)
 

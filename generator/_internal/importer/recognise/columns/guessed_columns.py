@@ -8,7 +8,7 @@ from __future__ import annotations
 from itertools import permutations
 
 from generator._internal.formats.cells.normalise_label import normalise_label, without_brackets
-from generator._internal.formats.cells.units import FOREIGN_MONEY
+from generator._internal.formats.cells.units import FOREIGN_MONEY, split_scale
 from generator._internal.importer.recognise.columns.column_sums import (
     is_in_ratio,
     is_product,
@@ -217,7 +217,8 @@ def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bo
     """Return whether the extra words are filler, or this is the only candidate for a needed field."""
     # The glossary has translated the English units that it knows.
     has_unread_note = any(note.lower() != note.upper() for note in without_brackets(label.text)[1])
-    if column.unit == "元" and (has_unread_note or FOREIGN_MONEY.search(label.text)):
+    has_unread_scale = split_scale(label.lower, or_sum=True) != split_scale(label.lower)
+    if column.unit == "元" and (has_unread_note or has_unread_scale or FOREIGN_MONEY.search(label.text)):
         return False
     if _FILLER_WORDS.fullmatch(_extra_words(label, column)) or column.role == "standard":
         return True
