@@ -53,6 +53,20 @@ def test_each_number_that_a_page_says_otherwise_is_a_finding():
         assert date_mentions_in(site(SAID.replace(old, new))) == [(PAGE, "seal-page-differs")]
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [("1,200", "1,200,000"), ("1,200", "1,200.5"), ("共 3 户（人）", "entries: 30")],
+)
+def test_a_number_that_only_begins_like_the_committed_one_is_a_finding(old: str, new: str):
+    assert date_mentions_in(site(SAID.replace(old, new))) == [(PAGE, "seal-page-differs")]
+
+
+def test_the_next_paragraph_does_not_continue_a_number():
+    said = "金额合计 1,650.00 元，人数合计 1,200 人，entries: 3.</p><p>2026-01-10"
+
+    assert date_mentions_in(site(said)) == []
+
+
 def test_the_total_on_the_card_is_held_to_the_commitment_like_the_sentence():
     for total, found in (("1,650 元", []), ("¥1,650", []), ("1,560 元", [(PAGE, "seal-page-differs")])):
         assert date_mentions_in(site(f'{SAID}</p><p class="big">{total}')) == found

@@ -99,8 +99,14 @@ def _page_states(page: str, commitment: ListCommitment) -> bool:
     if any(Decimal(one.replace(",", "")) not in commitment.totals.values() for one in _TOTAL.findall(page)):
         return False
     # Strip the HTML tags, because a sentence may contain elements that only prevent line breaks.
-    text = unescape(_TAG.sub("", page))
-    return all(any(words in text for words in spellings) for spellings in commitment_values(commitment))
+    text = unescape(_TAG.sub("", page.replace("</p>", "\n")))
+    return all(_has_any(text, wordings) for wordings in commitment_values(commitment))
+
+
+def _has_any(text: str, wordings: Sequence[str]) -> bool:
+    """Return whether a text has one of the wordings, and no further digits continue its number."""
+    choices = "|".join(map(re.escape, wordings))
+    return re.search(rf"(?:{choices})(?!(?<=\d)[,.]?\d)", text) is not None
 
 
 def verify_lists(package_reader: PackageReader, village: Village) -> list[Finding | None]:
