@@ -10,6 +10,9 @@ from generator._internal.model.english_names import english_name, field_in_engli
 from generator._internal.model.item import Field, TableSchema
 from generator._internal.records.document_values import canonical_value
 
+# The name of the field for free remarks.
+REMARKS = "备注"
+
 
 class Row(NamedTuple):
     """A document's top-level fields, or one entry of a list.

@@ -9,13 +9,12 @@ import re
 from collections.abc import Iterator, Mapping
 
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.document_keys import Row, field_for, leaves
+from generator._internal.records.document_keys import REMARKS, Row, field_for, leaves
 from generator._internal.records.prose.days import DAY
 
 _Parts = Mapping[str, TableSchema]
 _Lists = Mapping[str, list[Row]]
 _Path = tuple[str | int, ...]
-_REMARKS = "备注"
 # A Chinese character that is not part of a number or a date, or two English words. A value without either,
 # such as 8OO or 2026年13月1日, is a typo.
 _WORDS = re.compile(r"(?![〇零一二两三四五六七八九十百千万年月日号])[一-鿿]|[A-Za-z]{2} [A-Za-z]{2}")
@@ -68,8 +67,8 @@ def quote_undated_votes(top: Row, lists: _Lists, head: TableSchema, parts: _Part
 
 
 def _add_remarks(top: Row, head: TableSchema, quotes: list[str]) -> None:
-    has_remarks = any(field.name == _REMARKS for field in head.fields)
-    name = _REMARKS if has_remarks else head.name_of("text")
+    has_remarks = any(field.name == REMARKS for field in head.fields)
+    name = REMARKS if has_remarks else head.name_of("text")
     if name and quotes:
         top.cells[name] = "\n".join((top.cells.get(name, ""), *quotes)).strip()
 

@@ -16,7 +16,7 @@ from generator._internal.formats.cells.amounts import is_nothing
 from generator._internal.formats.cells.compounds import cores, keys_of
 from generator._internal.formats.cells.normalise_label import folded, listed_word
 from generator._internal.model.item import Field, TableSchema
-from generator._internal.records.document_keys import Row, add_note, field_for, leaves, role_for
+from generator._internal.records.document_keys import REMARKS, Row, add_note, field_for, leaves, role_for
 from generator._internal.records.posts import (
     ELECTED,
     elected_post,
@@ -26,7 +26,6 @@ from generator._internal.records.posts import (
 )
 
 _DEFEATED = "未当选"
-_REMARK = "备注"
 _RESULT = re.compile(
     r"(?i)(?P<lost>[未没不]\w?(?:当选|选上|过半)|落选|\b(?:not elected|lost)\b)"
     r"|(?P<won>当选|选[上为出]|[连新]任|胜[出选者]|获胜|\b(?:elected|won|wins|winner))"
@@ -113,7 +112,7 @@ def take_winner_column(rows: Sequence[Row], schema: TableSchema) -> Iterator[Yam
 def _split_results(rows: Sequence[Row], outcome: str, post: str) -> Iterator[YamlProblem]:
     """Split a result such as 当选主任 (elected director) in two; report it if the row names another post."""
     for row in rows:
-        won = elected_post(str(row.cells.get(outcome) or row.cells.get(_REMARK)))
+        won = elected_post(str(row.cells.get(outcome) or row.cells.get(REMARKS)))
         if not won:
             continue
         row.cells[outcome] = ELECTED
@@ -191,7 +190,7 @@ def _stated_in_rows(
             text = str(value)
             says_won = "won" in _results_in(key + text)
             is_marked = says_won or listed_word(text, outcome) == ELECTED
-            if key == _REMARK and says_won:
+            if key == REMARKS and says_won:
                 yield f"{row.cells[name]}{text}", row.line
             elif is_open and (is_marked or (key != name and str(row.cells[name]) in text)):
                 yield "", row.line
