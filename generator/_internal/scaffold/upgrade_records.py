@@ -15,6 +15,7 @@ from generator._internal.checks.arithmetic.balances import clear_balance_cache
 from generator._internal.checks.kept_versions import tables_as_shown
 from generator._internal.checks.registry import require_valid_checks
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.formats.cells.article_numbers import UNNUMBERED
 from generator._internal.history.corrections.aspect_changes import totals_in
 from generator._internal.history.corrections.shown_corrections import record_name
 from generator._internal.history.logged_lines import is_held_back, logged_lines
@@ -124,16 +125,23 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
             for f in r.findings
             if f.code in ("shown-doubt", NOTE) or (f.is_error and not r.errors)
         ),
-        _to_review(shown, logged),
+        paths_to_review(shown, logged),
     )
 
 
-def _to_review(shown: Sequence[Resource], logged: str) -> tuple[str, ...]:
-    """Return the paths of the documents in Markdown, text or CSV that an earlier reader published."""
+def paths_to_review(shown: Sequence[Resource], logged: str) -> tuple[str, ...]:
+    """Return the paths of the documents that an earlier version published and may have read differently."""
     aspects = {record: text for line in logged_lines(logged) for record, text in line.shown.items()}
     if read_aspects(aspects.get(VILLAGE, "")).get(READER) == READER_EDITION:
         return ()
-    return tuple(one.path for one in shown if one.item.is_document and format_of(one.path) != "yaml")
+    documents = (resource for resource in shown if resource.item.is_document)
+    return tuple(one.path for one in documents if format_of(one.path) != "yaml" or _has_unnumbered_entry(one))
+
+
+def _has_unnumbered_entry(resource: Resource) -> bool:
+    """Return whether rules have an entry without a number. Earlier versions numbered every entry."""
+    labels = (table.texts.get(table.schema.name_of("label") or "", ()) for table in resource.parts.values())
+    return any(UNNUMBERED in column for column in labels)
 
 
 def _reread(shown: Sequence[Resource], logged: str) -> Iterator[Reread]:
