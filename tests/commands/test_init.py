@@ -118,6 +118,7 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     assert stale.read_bytes() == content
     assert own.read_bytes().endswith(b"# ours\n")
     assert "保留本县的" in done.stdout
+    assert "仍是 " in done.stdout and "升级到" not in done.stdout
 
 
 def test_a_kept_file_is_not_called_up_to_date_after_the_upgrade(installed: Path, demo: Path, tmp_path: Path):

@@ -109,15 +109,24 @@ def upgrade(
         say(_("现在什么也没有改；加上 --apply 才改"))
         return
     apply_upgrade(folder, plan)
-    changed_count = sum(1 for step in plan.steps if step.is_taken)
-    say(
-        ngettext(
-            "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit",
-            changed_count,
-        ).format(old=plan.old.engine, new=plan.new.engine, count=changed_count)
-    )
+    say(_upgraded(plan))
     if problem is not None:
         raise problem
+
+
+def _upgraded(plan: Upgrade) -> str:
+    """Return the last line of an upgrade that has written files."""
+    count = sum(1 for step in plan.steps if step.is_taken)
+    if plan.old.engine == plan.new.engine:
+        message = ngettext(
+            "仍是 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit", count
+        )
+    else:
+        message = ngettext(
+            "已从 {old} 版升级到 {new} 版，改了 {count} 个文件。请看一遍 git diff，再 git add 和 git commit",
+            count,
+        )
+    return message.format(old=plan.old.engine, new=plan.new.engine, count=count)
 
 
 def _already_upgraded(plan: Upgrade) -> str:
