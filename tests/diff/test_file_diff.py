@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.translations import load_language
 from generator._internal.diff.compare_snapshots import SnapshotDiff, compare_states
+from generator._internal.diff.diff_text import comparison_lines
 from generator._internal.diff.file_diff import FileChanges, compare_versions
 from generator._internal.diff.snapshots import Snapshot
+from generator._internal.messages import use_language
 from generator._internal.records.record_path import parse_record_path
 from tests.support.sample import ROOT
 
@@ -124,6 +129,37 @@ PAID = "日期,摘要,收入,支出\n2026-03-02,修路,,100\n2026-03-03,买纸,,
 def between(config: CountyConfig, *states: dict[str, str]) -> SnapshotDiff:
     before, after = (Snapshot("", own, {k: text.encode() for k, text in own.items()}.get) for own in states)
     return compare_states(before, after, config, {})
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (seal(200, "300.00", "a"), seal(200, "400.00", "b")),
+        (None, seal(200, "400.00", "b")),
+        (seal(200, "300.00", "a"), None),
+    ],
+    ids=["changed", "added", "removed"],
+)
+def test_the_totals_of_a_list_are_not_counted_as_its_rows(
+    config: CountyConfig, before: bytes | None, after: bytes | None
+):
+    path = "content/qingxi/zhuyuan/subsidy/2026Q1--elderly.sealed.yaml"
+    states = [{path: content.decode()} if content else {} for content in (before, after)]
+
+    report = "\n".join(comparison_lines(between(config, *states)))
+
+    assert not re.search(r"\d 行", report)
+    assert "涉及 1 份名单" in report
+
+
+def test_a_changed_total_of_a_list_is_reported_in_english(config: CountyConfig):
+    path = "content/qingxi/zhuyuan/subsidy/2026Q1--elderly.sealed.yaml"
+    states = [{path: seal(3, total, "a").decode()} for total in ("300.00", "400.00")]
+
+    with use_language(load_language(ROOT, "en")):
+        lines = list(comparison_lines(between(config, *states)))
+
+    assert "  Changed Amount in total: 300.00 → 400.00" in lines
 
 
 def test_a_wrong_total_is_no_mere_spelling(config: CountyConfig):

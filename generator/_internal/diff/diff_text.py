@@ -18,7 +18,7 @@ from generator._internal.diff.diff_phrases import (
 )
 from generator._internal.diff.file_diff import TableChange
 from generator._internal.diff.manual_changes import AmountChange
-from generator._internal.messages import _, join_texts, ngettext, translate_term
+from generator._internal.messages import _, glossed, join_texts, ngettext, translate_term
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -66,6 +66,8 @@ def file_lines(file: FileDiff) -> Iterator[str]:
 def edits_text(table: TableChange) -> str:
     """Describe how many rows of a table were edited and how its amounts changed; "" if none were edited."""
     manual = table.entered
+    if table.is_list_summary:
+        return _("名单改了；这里只比户数和合计，看不出改了几行") if manual.changed else ""
     parts = (
         _("整份换了") if table.is_replaced else "",
         counts_text(len(manual.added), len(manual.removed), len(manual.changed)),
@@ -103,13 +105,15 @@ def diff_row_lines(table: TableChange) -> Iterator[str]:
 
 def edited_row_lines(table: TableChange) -> Iterator[str]:
     """Yield every manually changed row, in order of line."""
-    difference, manual = table.difference, table.entered
     whole = {"removed": _("－ {label}：{cells}"), "added": _("＋ {label}：{cells}")}
-    for kind, row, cells in manual.by_line():
-        yield whole.get(kind, _("改 {label}：{cells}")).format(
-            label=row_label(row, difference, table.schema),
-            cells=_("；").join(map(cell_text, cells)) or filled_cells(row, difference),
-        )
+    for kind, row, cells in table.entered.by_line():
+        if table.is_of_fields:
+            label = translate_term(row.cells[0], "1")
+            values = " → ".join(map(glossed, (*(cell.before for cell in cells), row.cells[-1])))
+        else:
+            label = row_label(row, table.difference, table.schema)
+            values = _("；").join(map(cell_text, cells)) or filled_cells(row, table.difference)
+        yield whole.get(kind, _("改 {label}：{cells}")).format(label=label, cells=values)
 
 
 def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -118,7 +122,7 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
     if not comparison.files:
         yield _("{before} 和 {after} 之间，记录没有不同").format(**names)
     else:
-        counts = counts_text(*comparison.rows) or _("没有直接改动的行")
+        counts = _overall_counts(comparison)
         yield ngettext(
             "从 {before} 到 {after}：{files} 个文件有不同，{counts}", len(comparison.files)
         ).format(files=len(comparison.files), counts=counts, **names)
@@ -144,6 +148,20 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
     if comparison.is_shallow:
         yield _("注意：这份克隆只有最近一段历史（浅克隆），更早的版本看不到")
     yield from comparison.notes
+
+
+def _overall_counts(comparison: SnapshotDiff) -> str:
+    """Count the edited rows. Lists of persons are counted whole, because their rows are not compared."""
+    tables = [table for file in comparison.files for table in file.changes.tables]
+    edits = [table.entered for table in tables if not table.is_list_summary]
+    rows = counts_text(
+        sum(len(manual.added) for manual in edits),
+        sum(len(manual.removed) for manual in edits),
+        sum(len(manual.changed) for manual in edits),
+    )
+    list_count = sum(table.is_list_summary for table in tables)
+    lists = ngettext("涉及 {count} 份名单", list_count).format(count=list_count) if list_count else ""
+    return _("，").join(filter(None, (rows, lists))) or _("没有直接改动的行")
 
 
 def largest_text(largest: LargestChange) -> str:

@@ -24,7 +24,7 @@ from generator._internal.diff.text_table import (
 )
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
-from generator._internal.messages import N_, WORDING, _
+from generator._internal.messages import N_, WORDING, _, translate_term
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
@@ -53,7 +53,8 @@ class TableChange:
     """The changes of one table; ``part`` is "" for a CSV file, else the name of a document's list.
 
     ``difference`` has all changes, and ``entered`` only those made by hand. ``after`` is the later version of
-    the table, including its unchanged rows.
+    the table, including its unchanged rows. If ``is_list_summary`` is true, the rows are the count, totals
+    and checksum of a list of persons, and not the list's own rows.
     """
 
     part: str
@@ -61,6 +62,12 @@ class TableChange:
     difference: TableDiff
     entered: ManualChanges
     after: TextTable = field(default=EMPTY, repr=False)
+    is_list_summary: bool = False
+
+    @property
+    def is_of_fields(self) -> bool:
+        """Return whether each row is a name and a value, such as a top-level field of a document."""
+        return not (self.part or self.schema.fields) and bool(self.difference.key)
 
     @property
     def name_column(self) -> str:
@@ -141,6 +148,7 @@ def compare_read(
         return FileChanges(refusal=old, unread="before")
     if isinstance(new, CompareProblem):
         return FileChanges(refusal=new, unread="after")
+    is_list = subject.item is not None and subject.item.is_private
     changes = []
     for part, schema in _schemas(old, new, subject).items():
         earlier = old.get(part, EMPTY)
@@ -153,7 +161,7 @@ def compare_read(
             return FileChanges(refusal=difference)
         if difference:
             entered = find_manual_changes(difference, earlier, later, schema, item)
-            changes.append(TableChange(part, schema, difference, entered, later))
+            changes.append(TableChange(part, schema, difference, entered, later, is_list))
     return FileChanges(tuple(changes))
 
 
@@ -262,7 +270,7 @@ def _facts_table(rows: list[Row]) -> TextTable:
 
 def list_total_title(name: str) -> str:
     """Return the label for the total of column ``name`` in the public summary of a list of persons."""
-    return _(LIST_TOTAL).format(name=name)
+    return _(LIST_TOTAL).format(name=translate_term(name))
 
 
 def _list_facts(count: int, totals: Mapping[str, Decimal | str], root: str = "") -> list[Row]:

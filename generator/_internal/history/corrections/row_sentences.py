@@ -69,9 +69,8 @@ class _RowWording:
         self._table, self._offices = table, offices
         self._fields = {field.name: field for field in table.schema.fields}
         self._progress = progress_columns(correction.subject.item)
-        self._is_head = not (table.part or table.schema.fields) and bool(table.difference.key)
         self._totals: dict[str, Field] = {}
-        if self._is_head and (item := correction.subject.item) is not None:
+        if table.is_of_fields and (item := correction.subject.item) is not None:
             # A list may have been compared in another language than that of the page.
             self._totals = {
                 title: one
@@ -84,7 +83,7 @@ class _RowWording:
 
     def sentence(self, row: RowAt, changed: Sequence[CellChange]) -> str:
         table = self._table
-        if self._is_head:
+        if table.is_of_fields:
             name = row.cells[0]
             if name in (LIST_DIGEST, _(LIST_DIGEST)):
                 return _("名单里的内容改了；改的是谁，这里不写")
@@ -137,7 +136,7 @@ class _RowWording:
 
     def _heading(self, column: str) -> str:
         if column in self._totals:
-            return list_total_title(translate_term(self._totals[column].name))
+            return list_total_title(self._totals[column].name)
         if column == LIST_COUNT:
             return _(LIST_COUNT)
         return column and translate_term(redact_text(column, "", self._offices), "1")
