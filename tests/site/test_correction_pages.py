@@ -8,15 +8,18 @@ from pathlib import Path
 import pytest
 
 from generator._internal.audit.site.correction_flags import correction_facts, flag_rules
+from generator._internal.config.translations import load_language
 from generator._internal.history.corrections.published_corrections import read_corrections
 from generator._internal.history.corrections.record_corrections import CorrectionHistory
 from generator._internal.history.history_index import read_timeline
+from generator._internal.messages import use_language
 from generator._internal.privacy.detectors.detect_personal_data import detect
 from generator._internal.site.village.correction_pages import corrections_url
 from generator._internal.site.village_data import village_data
 from tests.support.git.recording import Records
 from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, words
 from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
+from tests.support.sample import ROOT
 
 FILE = "content/yunxi/liuhe/finance/2026-09.csv"
 
@@ -41,6 +44,17 @@ def test_the_page_shows_old_and_new_when_who_why_and_the_balance_in_one_line(cor
     assert "结余 620.00" not in told
     assert commit[:7] in told
     assert "2026年10月9日张贴（日期是村里自己记的）" in told
+
+
+def test_an_english_page_translates_the_roles_of_the_desk(corrections: Corrections):
+    corrections.put(*RIGHT)
+    corrections.records.commit("2026-10-12", "更正\n\n编制: 报账员\n")
+
+    with use_language(load_language(ROOT, "en")):
+        text = words(corrections.content("corrections/"))
+
+    assert "Accounts clerk" in text
+    assert "报账员" not in text
 
 
 def test_a_change_without_a_reason_says_so(corrections: Corrections):
