@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import date
 
 from generator._internal.checks.calendar.obligations import Obligation
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _
 from generator._internal.messages.translate import cached_per_language
 from generator._internal.model.resource import ONLINE, UNREGISTERED, UNSTATED, postings_of
 from generator._internal.site.parts.number_text import day
+from generator._internal.site.parts.roles import role_text
 
 
 def sign_off_lines(obligation: Obligation | None) -> tuple[str, ...]:
@@ -36,13 +37,13 @@ def _sign_off_lines(
 ) -> tuple[str, ...]:
     phrases = []
     if prepared_by not in (UNSTATED, UNREGISTERED):
-        phrases.append(_("{role}编制").format(role=translate_term(prepared_by)))
+        phrases.append(_("{role}编制").format(role=role_text(prepared_by)))
     if reviewed_by == UNSTATED:
         phrases.append(_("补录的旧表，原表没有写谁审核"))
     elif reviewed_by == UNREGISTERED:
         phrases.append(_("没有登记审核"))
     else:
-        phrases.append(_("{role} {day}审核").format(role=translate_term(reviewed_by), day=day(reviewed_on)))
+        phrases.append(_("{role} {day}审核").format(role=role_text(reviewed_by), day=day(reviewed_on)))
     if posted_from is not None:
         phrases.append(posting_text(posted_from, posted_to, location))
     return tuple(phrases)
