@@ -176,6 +176,13 @@ def test_a_bomb_is_refused_before_it_is_unpacked(side: int):
     assert caught.value.code == "attach-pixels"
 
 
+def test_a_refused_image_has_its_size_and_the_limit_in_ten_thousands_of_pixels():
+    with pytest.raises(ReceiptRejectedError) as caught:
+        clean_image(bomb(9_500, 9_500))
+
+    assert caught.value.facts == {"count": 9_025, "limit": 8_947}
+
+
 @pytest.mark.parametrize(
     "content",
     [photograph()[:500], b"\xff\xd8\xff\xe0", b"\x89PNG\r\n\x1a\n", b"GIF89a", b"RIFF\0\0\0\0WEBPVP8 "],

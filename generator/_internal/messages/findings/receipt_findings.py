@@ -45,9 +45,9 @@ ATTACHING: dict[str, Wording] = {
         example="a.jpg | limit=32",
     ),
     "attach-pixels": Wording(
-        N_("这张图超过 {limit} 像素，没有收"),
+        N_("这张图超过 8900 万像素，没有收"),
         N_("请用普通清晰度重新拍照"),
-        example="a.png | limit=89,478,485",
+        example="a.png",
     ),
     "attach-damaged": Wording(
         N_("这个文件损坏了，打不开"),

@@ -88,18 +88,18 @@ def _opened(content: bytes) -> Iterator[Image.Image]:
             warnings.simplefilter("ignore")
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 if image.width * image.height > PIXEL_LIMIT:
-                    raise _too_many_pixels()
+                    raise _too_many_pixels(image.width * image.height)
                 yield image
     except Image.DecompressionBombError:
-        raise _too_many_pixels() from None
+        raise _too_many_pixels(2 * PIXEL_LIMIT) from None
     except ReceiptRejectedError:
         raise
     except Exception as error:  # what Pillow raises on a broken file depends on the format
         raise ReceiptRejectedError("attach-damaged") from error
 
 
-def _too_many_pixels() -> ReceiptRejectedError:
-    return ReceiptRejectedError("attach-pixels", limit=f"{PIXEL_LIMIT:,}")
+def _too_many_pixels(pixels: int) -> ReceiptRejectedError:
+    return ReceiptRejectedError("attach-pixels", count=pixels // 10_000, limit=PIXEL_LIMIT // 10_000)
 
 
 def _normalised(image: Image.Image) -> Image.Image:
