@@ -1,6 +1,6 @@
 """The package's verbs, options and desk routes.
 
-``entrances-3.txt`` to ``entrances-5.txt`` are those of 88cd3edd, ca2d3983 and 0f269dcc.
+``entrances-3.txt`` to ``entrances-6.txt`` are those of 88cd3edd, ca2d3983, 0f269dcc and 1522c920f.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """A draft with every field filled.
 
 ``full_draft-4.json`` and ``full_draft-5.json`` are what ``UploadStore`` wrote for it in ca2d3983 and
-0f269dcc.
+0f269dcc. 1522c920f wrote the same bytes as 0f269dcc.
 """
 
 from __future__ import annotations

@@ -17,46 +17,18 @@ from tests.released.entrances import route_lines, verb_lines
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_county
-from tests.support.git.repositories import Repo
-from tests.support.once import made_once
+from tests.support.git.upgraded_counties import VILLAGE, corrections, page, publish, upgraded_county
 from tests.support.privacy import purging
 
-VILLAGE = "content/dong/xi"
 # In the county of 0f269dcc this ledger has a typo, so the site keeps its published version.
 KEPT_LEDGER = "content/dong/nan/finance/2026-09.csv"
 # 0f269dcc itself logged the settings that were changed at its desk, once for each village.
 CHANGED_SETTINGS = [("site_config", "规则改了")] * 3
 
 
-def publish(repo: Repo) -> None:
-    repo.git("add", "--all")
-    repo.git("commit", "--quiet", "--allow-empty", "-m", "升级", "-m", "更正原因: 总数里多算了一行")
-    cunwu("build", "--workers", "1", cwd=repo.root)
-    done = cunwu("publish", "../www", cwd=repo.root)
-    assert done.returncode == 0, done.stdout + done.stderr
-    repo.git("commit", "--quiet", "--all", "--message", "登记")
-
-
 @pytest.fixture
 def county(release: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    def make(work: Path) -> None:
-        repo = unpack_county(release, work)
-        done = cunwu("upgrade", "--apply", repo.root)
-        assert done.returncode == 0, done.stderr
-        publish(repo)
-
-    return made_once(tmp_path_factory, f"upgraded-{release}", make) / "county"
-
-
-def page(county: Path, address: str, village: str = "xi") -> str:
-    return (county / "../www/current" / village / address / "index.html").read_text("utf-8")
-
-
-def corrections(county: Path) -> list[tuple[str, str]]:
-    report = json.loads(
-        cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county).stdout
-    )
-    return sorted((one["file"].rpartition(f"{VILLAGE}/")[2], one["kind"]) for one in report["corrections"])
+    return upgraded_county(release, tmp_path_factory)
 
 
 def refused(said: str) -> set[str]:
@@ -71,14 +43,14 @@ def edit(path: Path, old: str, new: str) -> None:
 
 @pytest.mark.parametrize("release", COUNTIES)
 def test_log_seals_and_site_verify(county: Path, release: str):
-    lines = 3 if release in ("ca2d3983", "0f269dcc") else 2
+    lines = 3 if release in ("ca2d3983", "0f269dcc", "1522c920f") else 2
 
     done = cunwu("verify", "../www/current", "--all", cwd=county)
 
     assert done.returncode == 0 and f"日志 {lines} 条" in done.stdout, done.stdout
 
 
-@pytest.mark.parametrize("release", ["e191634", "88cd3edd", "ca2d3983"])
+@pytest.mark.parametrize("release", ["e191634", "88cd3edd", "ca2d3983", "1522c920f"])
 def test_sound_records_are_neither_withdrawn_nor_corrected(county: Path):
     assert "state=held" not in (county / "disclosure-log.jsonl").read_text("utf-8")
     assert corrections(county) == []
@@ -173,7 +145,7 @@ def test_pages_keep_their_addresses_the_list_its_names_and_the_month_the_bank_s_
     assert "已与银行对账" in page(county, "finance/2026-08")
 
 
-@pytest.mark.parametrize(("release", "count"), [("ca2d3983", 16), ("0f269dcc", 17)])
+@pytest.mark.parametrize(("release", "count"), [("ca2d3983", 16), ("0f269dcc", 17), ("1522c920f", 21)])
 def test_files_as_saved_keep_their_pages_and_their_bytes(
     county: Path, release: str, count: int, tmp_path: Path
 ):
@@ -213,7 +185,7 @@ def desk(release: str, tmp_path: Path) -> Desk:
     return Desk(unpack_county(release, tmp_path).root, tmp_path / "desk")
 
 
-@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc"])
+@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f"])
 def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     clerk, auditor = desk.browser(), desk.browser()
 
@@ -223,7 +195,7 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
 
 
-@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc"])
+@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f"])
 def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
     supervisor = desk.browser()
     supervisor.sign_in("supervisor")
@@ -255,7 +227,9 @@ def test_settings_changed_at_the_desk_are_in_its_forms_after_the_upgrade(desk: D
     assert sorted(ticked) == ["debts", "finance"]
 
 
-@pytest.mark.parametrize(("release", "number"), [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5)])
+@pytest.mark.parametrize(
+    ("release", "number"), [("88cd3edd", 3), ("ca2d3983", 4), ("0f269dcc", 5), ("1522c920f", 6)]
+)
 def test_every_released_verb_option_and_route_is_still_there(desk: Desk, number: int):
     released = set((RELEASED / f"entrances-{number}.txt").read_text("utf-8").splitlines())
 

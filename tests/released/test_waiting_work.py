@@ -1,6 +1,6 @@
 """A released desk opens with all the work that waited in it.
 
-``counties/make-4-waiting.sh`` and ``counties/make-5.sh`` show what that work is.
+``counties/make-4-waiting.sh``, ``counties/make-5.sh`` and ``counties/make-6.sh`` show what that work is.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from tests.support.git.released_counties import COUNTIES, RELEASED, unpack_count
 WAITING = {
     "ca2d3983": RELEASED / "counties/ca2d3983-waiting",
     "0f269dcc": RELEASED / "counties/0f269dcc-waiting",
+    "1522c920f": RELEASED / "counties/1522c920f-waiting",
 }
 
 
@@ -69,7 +70,7 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     assert not (village / "debts/2026Q2.csv").exists() and "拿错了表" in clerk.get("/done").text
 
 
-@pytest.mark.parametrize("release", ["0f269dcc"])
+@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f"])
 def test_the_townships_packet_shows_the_work_that_waited(work: Path):
     accountant = Desk(work / "county", work / "desk").person("township", "dong")
     (draft,) = (work / "desk/works").iterdir()

@@ -16,6 +16,7 @@ COUNTIES = {
     "ca2d3983": RELEASED / "counties/ca2d3983",
     "ca2d3983-doubtful": RELEASED / "counties/ca2d3983-doubtful",
     "0f269dcc": RELEASED / "counties/0f269dcc",
+    "1522c920f": RELEASED / "counties/1522c920f",
 }
 
 

@@ -1,0 +1,174 @@
+"""The county of 1522c920f keeps what it published and customised; ``counties/make-6.sh`` has its files."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.support.cli import cunwu
+from tests.support.git.released_counties import COUNTIES, unpack_county
+from tests.support.git.upgraded_counties import VILLAGE, corrections, page, publish, upgraded_county
+
+RELEASE = "1522c920f"
+# The slugs of 油菜种植补贴 and 咖啡种植补贴.
+RAPESEED = "xn--z3v51f88ojyj6ufb3h"
+COFFEE = "xn--bur6re68bbzp0vqbtg"
+# The messages of items/water.html.j2, on the Chinese and the English page.
+CUSTOM_LINES = {
+    "筛选": "Filter",
+    "按类别看": "By category",
+    "A小计": "Subtotal, A:",
+    "B小计": "Subtotal, B:",
+    "公开以后改过 1 次": "1 change since publication",
+    "公开以后改过 2 次": "2 changes since publication",
+    "每一笔": "Line by line",
+    "水表每月抄一次": "Meters are read monthly",
+    "漏水请找管水员": "Report leaks to the warden",
+    "节约用水": "节约用水",
+    "Filter": "Filter",
+}
+
+
+@pytest.fixture
+def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return upgraded_county(RELEASE, tmp_path_factory)
+
+
+def text(county: Path, village: str, address: str) -> str:
+    return " ".join(re.sub("<[^>]*>|\u2060", "", page(county, address, village)).split())
+
+
+def log_entries(county: Path) -> list[dict]:
+    return [json.loads(line) for line in (county / "disclosure-log.jsonl").read_text("utf-8").splitlines()]
+
+
+def test_every_record_has_the_totals_and_digests_that_the_release_logged(county: Path):
+    *released, upgraded = log_entries(county)
+    logged = {}
+    for entry in released:
+        for folder, records in entry["shown"].items():
+            logged |= {(folder, name): aspects for name, aspects in records.items() if name != "."}
+
+    built = {}
+    for path in (county / "../www/current").glob("*/shown.json"):
+        village = json.loads(path.read_bytes())
+        records = village["records"]
+        built |= {(village["folder"], name): aspects for name, aspects in records.items() if name != "."}
+
+    assert len(logged) == 21
+    assert built == logged
+    assert upgraded["changes"] == {}
+
+
+def test_no_record_is_corrected_when_the_server_publishes_before_the_county_is_upgraded(tmp_path: Path):
+    repo = unpack_county(RELEASE, tmp_path)
+
+    publish(repo)
+
+    assert corrections(repo.root) == []
+
+
+def test_the_balances_of_two_books_are_added(county: Path):
+    assert "58,290" in text(county, "bei", "")
+
+
+@pytest.mark.parametrize(
+    ("stem", "names", "total"),
+    [
+        ("2026Q3--farmland", ["田某甲", "冉某乙"], "893.75"),
+        ("2026Q3--farmland-2", ["向某丙", "谭某丁"], "660"),
+        (f"2026Q3--{RAPESEED}", ["彭某戊", "黎某己"], "750"),
+        (f"2026Q3--{COFFEE}", [], "1,400"),
+        ("2026Q2--elderly", [], "250"),
+        ("2026Q3--elderly", [], "390"),
+    ],
+)
+def test_a_list_has_its_total_and_while_open_its_names(county: Path, stem: str, names: list[str], total: str):
+    shown = text(county, "bei", f"subsidy/{stem}")
+
+    assert set(re.findall(".某[甲乙丙丁戊己庚辛壬癸子]", shown)) == set(names)
+    assert f"{total} 元" in shown
+
+
+@pytest.mark.parametrize(
+    "name", ["覃某庚", "岑某庚", "龚某壬"], ids=["ignored column", "edited schema", "expired list"]
+)
+def test_a_name_that_the_release_hid_is_in_no_file_of_the_site(county: Path, name: str):
+    files = [path for path in (county / "site").rglob("*") if path.is_file()]
+
+    assert files
+    assert [path for path in files if name.encode() in path.read_bytes()] == []
+
+
+def test_a_by_election_for_a_member_leaves_the_chair_in_office(county: Path):
+    assert "周某甲" in text(county, "xi", "")
+
+
+def test_a_reconciled_month_stays_reconciled(county: Path):
+    done = cunwu("bank", "show", "--village", "xi", "--period", "2026-08", cwd=county)
+
+    assert done.returncode == 0
+    assert "已与银行对账" in page(county, "finance/2026-08")
+
+
+def test_answered_flags_keep_their_identifiers_states_and_answers(county: Path):
+    released = json.loads((COUNTIES[RELEASE] / "flags.json").read_bytes())
+
+    flags = json.loads(cunwu("flags", "--format", "json", cwd=county).stdout)
+
+    assert {flag["id"]: flag["state"] for flag in flags} == {flag["id"]: flag["state"] for flag in released}
+    assert ["村民代表会议通过，记录在村里" in str(flag) for flag in flags] == [True, True]
+
+
+def test_a_saved_mapping_serves_the_next_import(tmp_path: Path):
+    root = unpack_county(RELEASE, tmp_path).root
+    sheet = tmp_path / "溪口村2026年11月财务收支.csv"
+    sheet.write_text(
+        "日期,摘要,票子,类别,收入,支出,余额\n"
+        "2026-11-01,上月结转,,上月结转,,,71914.25\n"
+        "2026-11-09,修水渠,甲3,维修养护,,900,71014.25\n",
+        "utf-8",
+    )
+
+    done = cunwu("import", sheet, cwd=root)
+
+    assert done.returncode == 0, done.stdout
+    assert ",甲3,修水渠,村集体,银行," in (root / VILLAGE / "finance/2026-11.csv").read_text("utf-8")
+
+
+def test_a_custom_template_translates_its_messages_by_their_chinese_keys(county: Path):
+    line = re.compile("<li data-custom>([^<\n]*)")
+
+    assert line.findall(page(county, "water/2026Q3")) == list(CUSTOM_LINES)
+    assert line.findall(page(county, "water/2026Q3", "en/xi")) == list(CUSTOM_LINES.values())
+
+
+@pytest.mark.parametrize(
+    ("address", "words"),
+    [
+        ("finance/2026-08", "Line by line"),
+        ("finance/2026-08", "August of 2026"),
+        ("election/2026-04-18", "412 ticks"),
+        ("water/2026Q3", "Village waterworks"),
+    ],
+    ids=["message of a template", "message of a module", "plural forms", "term of a schema"],
+)
+def test_a_custom_translation_is_used_on_english_pages(county: Path, address: str, words: str):
+    assert words in text(county, "en/xi", address)
+
+
+def test_a_custom_translation_also_overrides_the_messages_of_built_in_templates(tmp_path: Path):
+    repo = unpack_county(RELEASE, tmp_path)
+    repo.git("rm", "--quiet", "-r", "site_config/theme")
+
+    publish(repo)
+
+    assert "Line by line" in text(repo.root, "en/xi", "finance/2026-08")
+    assert "412 ticks" in text(repo.root, "en/xi", "election/2026-04-18")
+
+
+def test_a_custom_frame_keeps_its_announcement(county: Path):
+    assert "星期一不办公。" in text(county, "xi", "")
