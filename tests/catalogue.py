@@ -101,7 +101,7 @@ def _drawn(source: Catalog) -> bytes:
             catalogue.add(entry.id, drawn)
     head = (
         'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=utf-8\\n"\n'
-        '"Plural-Forms: nplurals=1; plural=0;\\n"\n"X-Native-Name: 繁體\\n"\n\n'
+        '"Plural-Forms: nplurals=1; plural=0;\\n"\n"X-Native-Name: 繁體\\n"\n"X-Direction: ltr\\n"\n\n'
     )
     title = "Traditional characters, drawn from the simplified ones (make catalogue): do not edit."
     return f"# {title}\n{head}".encode() + _written(catalogue)
@@ -138,6 +138,12 @@ def _written(catalogue: Catalog) -> bytes:
     buffer = io.BytesIO()
     write_po(buffer, catalogue, omit_header=True, sort_output=True, width=0, include_lineno=False)
     return buffer.getvalue()
+
+
+@cache
+def read_shipped_translation(path: Path) -> Catalog:
+    """Return one of the package's catalogues as Babel reads it; callers share the result."""
+    return read_translation(path)
 
 
 def read_translation(path: Path) -> Catalog:

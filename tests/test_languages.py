@@ -8,7 +8,8 @@ import re
 import pytest
 from babel.messages.catalog import Catalog
 
-from generator._internal.config.translations import load_language, placeholder_problem
+from generator._internal.config.translations import load_language, placeholder_problem, translated
+from generator._internal.messages.shipped_catalogue import read_shipped
 from tests.catalogue import (
     LOCALE,
     MARKS,
@@ -18,7 +19,7 @@ from tests.catalogue import (
     TRADITIONAL,
     draw_traditional,
     extract_terms,
-    read_translation,
+    read_shipped_translation,
     traditional,
 )
 
@@ -48,7 +49,21 @@ def entries(catalogue: Catalog) -> dict[str, tuple[str, ...]]:
 
 
 def template(domain: str) -> set[str]:
-    return set(entries(read_translation(POT if domain == "cunwu" else TERMS_POT)))
+    return set(entries(read_shipped_translation(POT if domain == "cunwu" else TERMS_POT)))
+
+
+@pytest.mark.parametrize(
+    "name", sorted(path.relative_to(LOCALE).as_posix() for path in LOCALE.glob("*/*.po"))
+)
+def test_the_quick_reader_of_shipped_catalogues_agrees_with_babel(name: str):
+    expected = []
+    for entry, message, forms in translated(read_shipped_translation(LOCALE / name)):
+        plural = entry.id[1] if entry.pluralizable else ""
+        expected.append([entry.context or "", message, plural, *forms])
+
+    _header, found = read_shipped(LOCALE / name)
+
+    assert found == expected
 
 
 def test_the_words_of_schemas_law_and_settings_are_current():
@@ -56,14 +71,16 @@ def test_the_words_of_schemas_law_and_settings_are_current():
 
 
 def test_the_traditional_characters_are_drawn_from_the_simplified_ones():
-    for name, content in draw_traditional(read_translation(POT), read_translation(TERMS_POT)).items():
+    for name, content in draw_traditional(
+        read_shipped_translation(POT), read_shipped_translation(TERMS_POT)
+    ).items():
         assert (TRADITIONAL / name).read_bytes() == content, "run: make catalogue"
 
 
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_no_simplified_character_is_left_in_the_traditional_words(domain: str):
     left: dict[str, set[str]] = {}
-    for forms in entries(read_translation(TRADITIONAL / f"{domain}.po")).values():
+    for forms in entries(read_shipped_translation(TRADITIONAL / f"{domain}.po")).values():
         for word in (word for form in forms for word in _WORDS.findall(_BRACED.sub("", form))):
             if any(traditional(mark) != mark for mark in word):
                 left.setdefault("".join(m for m in word if traditional(m) != m), set()).add(word)
@@ -75,7 +92,7 @@ def test_no_simplified_character_is_left_in_the_traditional_words(domain: str):
 @pytest.mark.parametrize("domain", DOMAINS)
 @pytest.mark.parametrize("language", ["en", "zh_Hant"])
 def test_every_message_is_translated_and_can_be_filled_in(language: str, domain: str):
-    found = entries(read_translation(LOCALE / language / f"{domain}.po"))
+    found = entries(read_shipped_translation(LOCALE / language / f"{domain}.po"))
 
     assert template(domain) - {message for message, forms in found.items() if all(forms)} == set()
     assert set(found) - template(domain) == set(), "these messages are gone"
@@ -90,7 +107,7 @@ def test_every_message_is_translated_and_can_be_filled_in(language: str, domain:
 
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_english_has_chinese_only_where_it_quotes_it(domain: str):
-    found = entries(read_translation(LOCALE / "en" / f"{domain}.po"))
+    found = entries(read_shipped_translation(LOCALE / "en" / f"{domain}.po"))
     loose = [
         form
         for message, forms in found.items()
@@ -102,7 +119,7 @@ def test_english_has_chinese_only_where_it_quotes_it(domain: str):
 
 
 def test_english_counts_one_thing_and_several():
-    found = entries(read_translation(LOCALE / "en" / "cunwu.po"))
+    found = entries(read_shipped_translation(LOCALE / "en" / "cunwu.po"))
 
     assert found["{count} 条"] == ("{count} entry", "{count} entries")
 

@@ -12,16 +12,15 @@ from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from generator._internal import PACKAGE_FOLDER
 from generator._internal.messages import N_, _
 from generator._internal.messages.languages import ASKED, EXTRA_FACTS, SOURCE, SOURCE_CODES, Language
+from generator._internal.messages.shipped_catalogue import LOCALE, read_shipped
 from generator._internal.messages.translate import user_reads
 from generator._internal.model.finding import HaltError, SetupError
 
 if TYPE_CHECKING:
     from babel.messages.catalog import Catalog, Message
 
-PACKAGE = PACKAGE_FOLDER / "locale"
 MESSAGES = "cunwu"
 TERMS = "schemas"
 COUNTY = "site_config/locale"
@@ -34,6 +33,7 @@ _PLURAL_TABLE_SIZE = 400
 _CHINA = "zh-CN"
 _PAGE_LANGUAGE = re.compile(rb'<html lang="([A-Za-z-]+)"')
 _X_HEADER = re.compile(r'^"(X-[A-Za-z-]+): (.*?)\\n"$', re.MULTILINE)
+_PLURAL_RULE = re.compile(r" plural=([^;]+);")
 _NAMED = re.compile(r"%\((\w+)\)s")
 _BARE_PERCENT = re.compile(r"%(?!\(\w+\)s)")
 _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
@@ -107,7 +107,7 @@ def language_of_page(root: Path, page: bytes) -> Language | None:
 
 def catalogue_folder(code: str) -> Path:
     """Return where the package keeps its own catalogues of the language ``code``."""
-    return PACKAGE / code.replace("-", "_")
+    return LOCALE / code.replace("-", "_")
 
 
 def read_catalogue(path: Path, file_name: str) -> Catalog:
@@ -129,8 +129,11 @@ def read_catalogue(path: Path, file_name: str) -> Catalog:
 
 def custom_header(path: Path) -> dict[str, str]:
     """Return a catalogue's X-… headers, which Babel ignores, by their lower-case names."""
-    head = path.read_text(encoding="utf-8").partition("\n\n")[0]
-    return {name.lower(): value for name, value in _X_HEADER.findall(head)}
+    return _x_headers(path.read_text(encoding="utf-8").partition("\n\n")[0])
+
+
+def _x_headers(header: str) -> dict[str, str]:
+    return {name.lower(): value for name, value in _X_HEADER.findall(header)}
 
 
 def translated(catalogue: Catalog) -> Iterator[tuple[Message, str, tuple[str, ...]]]:
@@ -156,10 +159,12 @@ def name_and_direction(code: str, header: Mapping[str, str]) -> tuple[str, bool]
 
     The header of a catalogue may say so (X-Native-Name, X-Direction), for a language that CLDR lacks.
     """
-    from babel.core import Locale, UnknownLocaleError
-
     name = header.get("x-native-name", "")
     direction = header.get("x-direction", "")
+    if name and direction:
+        return name, direction == "rtl"
+    from babel.core import Locale, UnknownLocaleError
+
     try:
         locale = Locale.parse(code, sep="-")
     except (UnknownLocaleError, ValueError):
@@ -179,36 +184,64 @@ def _paths(root: Path, code: str) -> tuple[Path, ...]:
 
 
 @lru_cache(maxsize=32)
-def _read(code: str, root: Path, file_stats: tuple[tuple[Path, int, int], ...]) -> Language:
+def _read(code: str, root: Path, _file_stats: tuple[tuple[Path, int, int], ...]) -> Language:
     """Merge the catalogues into a language; their times and sizes are part of the cache key."""
-    messages: dict[str, str] = {}
-    terms: dict[str, str] = {}
-    plurals: dict[str, tuple[str, ...]] = {}
-    header: dict[str, str] = {}
-    plural_of: tuple[int, ...] = (0,)
-    for path, _time, _size in file_stats:
-        base = root if path.is_relative_to(root) else PACKAGE.parents[1]
-        file_name = path.relative_to(base).as_posix()
-        catalogue = read_catalogue(path, file_name)
-        header |= custom_header(path)
-        plural_of = _plural_table(catalogue, file_name)
-        for entry, message, forms in checked_translations(catalogue, file_name):
-            is_term = path.stem == TERMS or entry.context == TERM_CONTEXT
-            if not is_term:
-                messages[message] = forms[0]
-                if path.parent.name == "locale":  # a county's translation outlasts a change of blanks
-                    messages.setdefault(message.replace(" ", ""), forms[0])
-            if len(forms) > 1 or message in plurals:
-                plurals[message] = forms
-            if is_term or path.parent.name == "locale":
-                terms[message] = forms[-1]
-    name, is_rtl = name_and_direction(code, header)
+    shipped, header = _shipped_language(code)
+    file_name = f"{COUNTY}/{code}.po"
+    path = root / file_name
+    if not path.is_file():
+        return shipped
+    messages = dict(shipped.messages)
+    terms = dict(shipped.terms)
+    plurals = dict(shipped.plurals)
+    catalogue = read_catalogue(path, file_name)
+    plural_of = _plural_table(catalogue.plural_expr, file_name)
+    for entry, message, forms in checked_translations(catalogue, file_name):
+        if entry.context != TERM_CONTEXT:
+            messages[message] = forms[0]
+            # A county's translation still applies if only the spaces in a message have changed.
+            messages.setdefault(message.replace(" ", ""), forms[0])
+        if len(forms) > 1 or message in plurals:
+            plurals[message] = forms
+        terms[message] = forms[-1]
+    name, is_rtl = name_and_direction(code, header | custom_header(path))
     return Language(code, name, messages, terms, plurals, plural_of, is_rtl)
 
 
-def _plural_table(catalogue: Catalog, file_name: str) -> tuple[int, ...]:
+@lru_cache(maxsize=8)
+def _shipped_language(code: str) -> tuple[Language, dict[str, str]]:
+    """Return the package's translations into a language, which may be none, and their X-… headers."""
+    messages_header, messages = shipped_translations(code, MESSAGES)
+    terms_header, terms = shipped_translations(code, TERMS)
+    plurals = {message: forms for message, forms in messages.items() if len(forms) > 1}
+    plurals |= {term: forms for term, forms in terms.items() if len(forms) > 1 or term in plurals}
+    header = f"{messages_header}\n{terms_header}"
+    rule = _PLURAL_RULE.search(header)
+    name, is_rtl = name_and_direction(code, _x_headers(header))
+    language = Language(
+        code,
+        name,
+        {message: forms[0] for message, forms in messages.items()},
+        {term: forms[-1] for term, forms in terms.items()},
+        plurals,
+        _plural_table(rule[1] if rule else "0", code),
+        is_rtl,
+    )
+    return language, _x_headers(header)
+
+
+def shipped_translations(code: str, domain: str) -> tuple[str, dict[str, tuple[str, ...]]]:
+    """Return the header of one of the package's catalogues, and the translated forms of each Chinese text."""
+    path = catalogue_folder(code) / f"{domain}.po"
+    if not path.is_file():
+        return "", {}
+    header, entries = read_shipped(path)
+    return header, {message: tuple(forms) for _context, message, _plural, *forms in entries}
+
+
+def _plural_table(expression: str, file_name: str) -> tuple[int, ...]:
     try:
-        rule = gettext.c2py(catalogue.plural_expr)
+        rule = gettext.c2py(expression)
         return tuple(int(rule(number)) for number in range(_PLURAL_TABLE_SIZE))
     except (ValueError, ZeroDivisionError) as error:
         raise SetupError(_("文件头里的 Plural-Forms 看不懂"), file=file_name, key="Plural-Forms") from error

@@ -11,17 +11,16 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.translations import (
     COUNTY,
     MESSAGES,
-    PACKAGE,
     TERM_CONTEXT,
     TERMS,
-    catalogue_folder,
     checked_translations,
     custom_header,
     name_and_direction,
     read_catalogue,
-    translated,
+    shipped_translations,
 )
 from generator._internal.messages import _
+from generator._internal.messages.shipped_catalogue import LOCALE
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 
@@ -103,7 +102,7 @@ def po_text(state: TranslationStatus) -> str:
 
 def _messages(config: CountyConfig) -> list[tuple[str, str, tuple[str, ...], bool]]:
     """Return every message with its context and sources: pages first, then terms, then commands."""
-    template = read_catalogue(PACKAGE / f"{MESSAGES}.pot", f"{MESSAGES}.pot")
+    template = read_catalogue(LOCALE / f"{MESSAGES}.pot", f"{MESSAGES}.pot")
     messages = []
     for entry in template:
         if entry.id:
@@ -157,10 +156,9 @@ def _header(language: str) -> tuple[tuple[str, str], ...]:
 def _shipped_translations(language: str) -> dict[tuple[str, str], _Forms]:
     translations: dict[tuple[str, str], _Forms] = {}
     for name, context in ((MESSAGES, ""), (TERMS, TERM_CONTEXT)):
-        path = catalogue_folder(language) / f"{name}.po"
-        if path.is_file():
-            for _entry, message, forms in translated(read_catalogue(path, path.name)):
-                translations[message, context] = forms
+        _head, shipped = shipped_translations(language, name)
+        for message, forms in shipped.items():
+            translations[message, context] = forms
     return translations
 
 

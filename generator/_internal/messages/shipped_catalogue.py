@@ -1,0 +1,38 @@
+"""Reads the package's own .po files quickly, because every command needs them before it starts.
+
+This reader checks nothing. The tests check the files, and compare its result with Babel's.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+from generator._internal import PACKAGE_FOLDER
+
+LOCALE = PACKAGE_FOLDER / "locale"
+# The context, the message, its plural, and then each form of the translation. An absent part is "".
+Entry = list[str]
+_ENTRY = re.compile(
+    rb'\nmsg(?:ctxt "(.*)"\nmsg)?id "(.+)"'
+    rb'(?:\nmsgid_plural "(.*)")?'
+    rb'\nmsgstr(?:\[0\])? "(.+)"((?:\nmsgstr.*)*)'
+)
+_NEXT_FORM = re.compile(rb"\nmsgstr\[\d\] ")
+
+
+def read_shipped(path: Path) -> tuple[str, list[Entry]]:
+    """Return the header of a catalogue as it is written, and its translated entries."""
+    header, entries = _read_undecoded(path)
+    # JSON escapes strings as gettext does, and decodes all of them in one call.
+    rows = [b'["%b","%b","%b","%b"%b]' % entry for entry in entries]
+    listed = _NEXT_FORM.sub(b",", b",".join(rows))
+    return header.decode(), json.loads(b"[%b]" % listed)
+
+
+def _read_undecoded(path: Path) -> tuple[bytes, list[tuple[bytes, ...]]]:
+    content = path.read_bytes().replace(b"\r", b"")
+    header = content[: content.index(b"\n\n")]
+    # A long string continues on the next line.
+    return header, _ENTRY.findall(content.replace(b'"\n"', b""))
