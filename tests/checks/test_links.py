@@ -9,7 +9,7 @@ import pytest
 from generator._internal.checks.books.links import links_of
 from generator._internal.checks.books.meetings import meetings_of
 from generator._internal.checks.books.things import things_of
-from generator._internal.checks.phrases.named_times import period_named
+from generator._internal.checks.phrases.named_times import days_named, period_named
 from generator._internal.model.nature import Nature
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import contracts, loan, meeting, project
@@ -147,6 +147,7 @@ def test_a_link_to_nothing_or_to_two_things_is_a_reminder(tmp_path, cells, code,
         ("补发1-2月工资", "2026-01-01 2026-02-28"),
         ("2025年第三季度租金", "2025-07-01 2025-09-30"),
         ("2024年度承包费", "2024-01-01 2024-12-31"),
+        ("二〇二四年第三季度租金", "2024-07-01 2024-09-30"),
         ("13月", None),
     ],
 )
@@ -154,3 +155,18 @@ def test_a_period_is_read_as_seen_from_the_entry_s_day(text, span):
     period = period_named(text, date(2026, 2, 10))
 
     assert (period and f"{period.start} {period.end}") == span
+
+
+@pytest.mark.parametrize(
+    ("text", "days"),
+    [
+        ("二〇二五年三月五日村民代表会议", ["2025-03-05"]),
+        ("二O二五年3月5日", ["2025-03-05"]),
+        ("2025年三月五日、20250406", ["2025-03-05", "2025-04-06"]),
+        ("1.28和十二月五日的会议", ["2029-01-28", "2028-12-05"]),
+        ("2月29日", ["2028-02-29"]),
+        ("二〇二五年二月三十日", []),
+    ],
+)
+def test_a_date_has_its_stated_year_or_else_the_latest_possible_one(text, days):
+    assert [str(day) for day in days_named(text, date(2029, 2, 10))] == days

@@ -36,8 +36,10 @@ _THREE_PARTS = lazy_regex(r"[12][0-9]{3}\s+[0-9]{2}\s+[0-9]{2}")
 _PACKED_TIME = lazy_regex(
     r"([12][0-9]{3}[01][0-9][0-3][0-9])\s*(?:[01][0-9]|2[0-3])[0-5][0-9](?:[0-5][0-9])?"
 )
+CHINESE_YEAR = "[一二][〇○零O0一二三四五六七八九]{3}"
 _CHINESE_DAY = lazy_regex(
-    r"(?:([一二][〇○零O0一二三四五六七八九]{3})年)?([一二三四五六七八九十]{1,3})月([一二三四五六七八九十廿卅]{1,3})[日号]?"
+    rf"(?:({CHINESE_YEAR})年)?"
+    r"([一二三四五六七八九十]{1,3})月([一二三四五六七八九十廿卅]{1,3})[日号]?"
 )
 _DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
 _MONTH = lazy_regex(r"([12][0-9]{3})(?:年([0-9]{1,2})月份?|[./-]([0-9]{1,2}))")
@@ -107,8 +109,13 @@ def _without_time(text: str) -> str:
     chinese_date = _CHINESE_DAY.fullmatch(normalise_label(text))
     if chinese_date is None:
         return text
-    year = f"{chinese_date[1].translate(_DIGITS)}年" if chinese_date[1] else ""
+    year = f"{year_in_digits(chinese_date[1])}年" if chinese_date[1] else ""
     return f"{year}{_numeral_value(chinese_date[2])}月{_numeral_value(chinese_date[3])}日"
+
+
+def year_in_digits(year: str) -> str:
+    """Return 2025 for 二〇二五; a year in digits is returned unchanged."""
+    return year.translate(_DIGITS)
 
 
 def _numeral_value(words: str) -> int:
