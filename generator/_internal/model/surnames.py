@@ -1,4 +1,4 @@
-"""The surnames of one character."""
+"""Chinese surnames, of one character and of two."""
 
 from __future__ import annotations
 
@@ -12,3 +12,17 @@ SURNAMES = (
     "瞿阎慕连茹习宦艾鱼古易慎戈暨衡耿匡寇阙殴殳沃蔚越夔隆巩厍聂晁勾融冷訾阚毋沙乜鞠丰巢蒯荆竺逯盖益桓"
     "佟占苟楚闾佘符仝仉迟沐"
 )
+
+_DISTINCTIVE = (
+    "欧阳 端木 上官 司马 东方 独孤 南宫 万俟 闻人 夏侯 诸葛 尉迟 赫连 澹台 皇甫 公冶 申屠 公孙 "
+    "慕容 仲孙 钟离 长孙 宇文 司徒 鲜于 司空 闾丘 亓官 司寇 巫马 颛孙 壤驷 宰父 拓跋 夹谷 轩辕 "
+    "令狐 百里 呼延 东郭 梁丘 左丘 西门 达奚 完颜 纳兰 叶赫 耶律 哥舒 "
+)
+# In village records these are usually places or parts of other words, as in 第五批, 微生物 and 一段干渠.
+_WORDLIKE = (
+    "太史 公羊 宗政 濮阳 太叔 公西 漆雕 乐正 谷梁 段干 南门 羊舌 微生 第五 南荣 东里 即墨 褚师 那拉 爱新 "
+)
+# The surnames of two characters that suggest a name in any text.
+DISTINCTIVE_COMPOUND_SURNAMES = frozenset(_DISTINCTIVE.split())
+# All surnames of two characters, for a text that is known to be a name.
+COMPOUND_SURNAMES = DISTINCTIVE_COMPOUND_SURNAMES | frozenset(_WORDLIKE.split())

@@ -16,17 +16,10 @@ from generator._internal.formats.csv_text import format_csv
 from generator._internal.model.frozen import frozen
 from generator._internal.model.list_commitment import group_totals_of, standard_of, totals_of
 from generator._internal.model.resource import Resource
+from generator._internal.model.surnames import COMPOUND_SURNAMES
 from generator._internal.model.table import Table
 
 UTF8_BOM = b"\xef\xbb\xbf"
-# Surnames of two characters that still occur; a name that begins with one keeps both.
-_COMPOUND = (
-    "欧阳 太史 端木 上官 司马 东方 独孤 南宫 万俟 闻人 夏侯 诸葛 尉迟 公羊 赫连 澹台 皇甫 宗政 "
-    "濮阳 公冶 太叔 申屠 公孙 慕容 仲孙 钟离 长孙 宇文 司徒 鲜于 司空 闾丘 亓官 司寇 巫马 公西 "
-    "颛孙 壤驷 漆雕 乐正 宰父 谷梁 拓跋 夹谷 轩辕 令狐 段干 百里 呼延 东郭 南门 羊舌 微生 梁丘 "
-    "左丘 西门 第五 南荣 东里 即墨 达奚 褚师 完颜 纳兰 叶赫 那拉 耶律 哥舒 爱新 "
-)
-COMPOUND_SURNAMES = frozenset(_COMPOUND.split())
 _DOTS = "·•・‧．"
 
 

@@ -7,13 +7,15 @@ from functools import lru_cache
 
 from generator._internal.checks.phrases.wording import in_figures, party_of, plain
 from generator._internal.formats.cells.simplified import simplified
+from generator._internal.model.surnames import COMPOUND_SURNAMES
 from generator._internal.system.lazy_regex import lazy_regex
 
 _NUMBER = r"[\d一二两三四五六七八九十]+"
+_COMPOUND = "|".join(sorted(COMPOUND_SURNAMES))
 # 王成家 may be a name, so a bare 家 counts only after three characters that begin with no double surname.
 _HOUSEHOLD = lazy_regex(
     rf"(\w{{2,}}?)(?:(?:[一全]?户|户主|[一全]家|家庭|夫[妇妻]|等)(?:{_NUMBER}[口人户]人?)?|等[人户]"
-    rf"|{_NUMBER}[口人]|(?<=\w{{3}})(?<!(?:欧阳|司马|上官|诸葛|皇甫|令狐).)家)?"
+    rf"|{_NUMBER}[口人]|(?<=\w{{3}})(?<!(?:{_COMPOUND}).)家)?"
 )
 _RELATIVE = lazy_regex(
     r"(\w{2,}?)[之的]?(?:妻子?|丈?夫|配偶|老伴|[父母]亲?|儿[子媳]|女儿|家属|(?<=之)[子女])"

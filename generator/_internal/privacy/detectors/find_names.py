@@ -6,8 +6,8 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from generator._internal.model.surnames import SURNAMES
-from generator._internal.privacy.detectors.person_names import COMPOUND_SURNAMES, STEMS
+from generator._internal.model.surnames import DISTINCTIVE_COMPOUND_SURNAMES, SURNAMES
+from generator._internal.privacy.detectors.person_names import STEMS
 from generator._internal.system.lazy_regex import lazy_regex
 
 Span = tuple[int, int]
@@ -28,7 +28,9 @@ _RARE_SURNAMES = frozenset(
 )
 _SURNAME_ONLY_CHARS = frozenset("邝岑庹蹇冼邬邸亢缑邰隋鄢郗郄谌邴茆蔺雒訾亓仵禤琚臧裘郇佘仝逯昝缪晏栾")
 _SURNAMES = frozenset(SURNAMES) | _CLEAR_SURNAMES | _AMBIGUOUS_SURNAMES | _WORDLIKE_SURNAMES | _RARE_SURNAMES
-_SURNAME = lazy_regex("[{}]".format("".join(sorted(_SURNAMES | {name[0] for name in COMPOUND_SURNAMES}))))
+_SURNAME = lazy_regex(
+    "[{}]".format("".join(sorted(_SURNAMES | {name[0] for name in DISTINCTIVE_COMPOUND_SURNAMES})))
+)
 _GIVEN_NAME_CHARS = frozenset(
     "文国靖明华大家志子德建小平生军永光玉祥云春晓东英海金成元天林敏宝保新庆民忠长正世立学一士俊秀老龙道义"
     "昌山中丽伟安振三良仁贵兴清杰二荣芳福刚君先和宇克思宗武祖兵树飞继维强宏少守廷松美顺峰瑞兰康敬权亚凤玲"
@@ -143,7 +145,7 @@ def doubtful_among(text: str, names: Sequence[Span], fact_spans: Sequence[Span])
 def _evidence(text: str, span: Span, starts: Container[int], ends: Container[int]) -> int:
     """Return 2 or more for a name, 1 for what may be one, and 0 for words in the run of a sentence."""
     start, end = span
-    if text[start : start + 2] in COMPOUND_SURNAMES:
+    if text[start : start + 2] in DISTINCTIVE_COMPOUND_SURNAMES:
         return 2
     surname = text[start]
     before = text[max(0, start - 1) : start]
@@ -210,7 +212,7 @@ def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iter
             yield _MIN_WEIGHT, match.span()
     for match in _SURNAME.finditer(text):
         start = match.start()
-        is_compound = text[start : start + 2] in COMPOUND_SURNAMES and text[start] != "百"
+        is_compound = text[start : start + 2] in DISTINCTIVE_COMPOUND_SURNAMES and text[start] != "百"
         if not (is_compound or match[0] in _SURNAMES) or _CLAN_PLACE.match(text, start + 1):
             continue
         for first in (start + 1, start + 2) if is_compound else (start + 1,):
