@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator._internal.checks.phrases.wording import are_apart
-from generator._internal.site.answers.village_answers import item_answers
+from generator._internal.model.period import Period
 from generator._internal.site.village.thing_links import item_things
 from tests.support.pages.answers import PROJECTS, answers, put
 from tests.support.pages.drawing import SmallCounty
@@ -58,11 +58,19 @@ def test_a_project_whose_number_another_has_taken_is_named(county: SmallCounty, 
     assert any("没有" in one.note for one in item_things(county.book(), "projects")) == is_missed
 
 
-def test_a_lease_that_ran_out_and_was_let_again_is_not_missed(county: SmallCounty):
-    put(county, "contracts/2025", lease(end="2025-12-31"))
-    put(county, "contracts/2026", lease(start="2026-01-01"))
+@pytest.mark.parametrize(
+    ("end", "let_next", "is_missed"),
+    [("2025-12-31", "鱼塘", False), ("2028-12-31", "鱼塘", True), ("2025-12-31", "门面", True)],
+    ids=["ran out and let again", "still running", "not let again"],
+)
+def test_a_lease_is_missed_unless_it_ran_out_and_was_let_again(county: SmallCounty, end, let_next, is_missed):
+    put(county, "contracts/2025", lease(end=end))
+    put(county, "contracts/2026", lease(let_next, start="2026-01-01"))
+    things = county.book().things
 
-    assert "这张表里没有的" not in " ".join(item_answers(county.book(), "contracts")[0].remarks)
+    missed = [things.left_open(thing, Period.parse("2026")) for thing in things.by_id.values()]
+
+    assert [entry.text("lead") for entry in missed if entry] == (["鱼塘"] if is_missed else [])
 
 
 def test_a_group_s_number_is_the_same_in_words_and_in_figures():

@@ -21,6 +21,9 @@ CASES = {
     "a decision without a sum": (decided("2026-02-10", "同意,,") | paid(SMALL), "gap 12600"),
     "a decision on a lease": (decided("2026-02-10", "同意,合同 2020-01,") | POND | paid(SMALL), "flag 12600"),
     "only a ledger": (paid(SMALL), "gap 12600"),
+    "exactly the threshold": (paid("03-05,购办公家具,办公费,10000"), ""),
+    "just above the threshold": (paid("03-05,购办公家具,办公费,10001"), "gap 10001"),
+    "the threshold every month": (LAMPS | paid(*(f"0{n}-05,服务费,其他支出,10000" for n in (1, 2, 3))), ""),
     "month after month": (LAMPS | paid(*(f"0{n}-05,服务费,其他支出,20000" for n in (1, 2, 3))), "gap 60000"),
     "a listed debt": (
         LAMPS | paid("03-05,本金,归还借款,20000,,,往来 Z01") | {"debts/2026Q1.csv": loan(0, 20000)},
