@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from generator._internal.formats.cells.grid import BLANK, Cell, Grid, Kind
 from generator._internal.formats.cells.header_names import Vocabulary
-from generator._internal.formats.cells.text_file import COLUMN_LIMIT, TextProblem, split_text
+from generator._internal.formats.cells.text_file import COLUMN_LIMIT, TextProblem, split_text, written_rows
 from generator._internal.formats.csv_layout import SEPARATORS, early_rows
 from generator._internal.model.conflict_markers import MARKERS, marker_line
 from generator._internal.model.item import Field
@@ -68,6 +68,14 @@ def committed_tables(
         # numbers.
         headings[0] = replace(headings[0], depth=1)
     return grid, cut_tables(grid, headings, names_other_side)
+
+
+def committed_lines(text: str, vocabulary: Vocabulary) -> tuple[str, ...]:
+    """Return the unparsed text of each row of the file's grid; nothing if the file is not valid CSV."""
+    text = _SEPARATOR_LINE.sub("", text)
+    columns = len(vocabulary.schema.columns_of(()))
+    separator, _matches = _separator(text[:_HEAD_CHARACTERS], vocabulary.field_called, columns)
+    return written_rows(text, separator)
 
 
 def account_sheets(grid: Grid, tables: list[SheetTable], vocabulary: Vocabulary) -> list[AccountSheet]:

@@ -5,7 +5,7 @@ The register is the village's publications.csv. 本期无 ("nil") marks a period
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from enum import StrEnum
@@ -118,9 +118,11 @@ def obligations_of(package: Package, config: CountyConfig, as_of: date) -> tuple
         was_nil = any(line.kind == RegisterKind.NOTHING_TO_REPORT for line in of_period)
         obligations.append(_obligation_with_file(resource, lines, config, as_of, was_nil=was_nil))
     required = {(item.name, period): item for item, period in _required_periods(package, config, as_of)}
-    for (_name, period), item in (required | _declared_nil(package, config)).items():
+    nil = _nil_by_period(package)
+    for (_name, period), item in (required | _declared_nil(nil, config)).items():
         if (item.name, period) not in with_file:
-            obligations.append(_obligation_without_file(item, period, package, config, as_of))
+            line = nil.get((item.name, period))
+            obligations.append(_obligation_without_file(item, period, line, package, config, as_of))
     obligations.sort(
         key=lambda obligation: (
             obligation.period.end,
@@ -136,9 +138,11 @@ def missing_periods(
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     """Yield the periods of ``items`` that are past due, with no file and no "nothing to report" entry."""
     with_file = _covered_periods(package, config)
+    nil = _nil_by_period(package)
     for item, period in _required_periods(package, config, as_of, items):
         if (item.name, period) not in with_file:
-            state = _obligation_without_file(item, period, package, config, as_of).state
+            line = nil.get((item.name, period))
+            state = _obligation_without_file(item, period, line, package, config, as_of).state
             if state in (ObligationStatus.OVERDUE, ObligationStatus.SUGGESTED):
                 yield item, period
 
@@ -181,15 +185,23 @@ def _nil_period(line: Publication) -> Period:
     return read_stem(line.stem)[0]
 
 
-def _declared_nil(package: Package, config: CountyConfig) -> dict[tuple[str, Period], DisclosureItem]:
-    """Return the items and periods declared to have nothing to report, even if they are not yet due."""
+def _nil_by_period(package: Package) -> dict[tuple[str, Period], Publication]:
+    """Return the first standing "nothing to report" line of each item and period."""
+    first: dict[tuple[str, Period], Publication] = {}
+    for line in standing_nil_lines(package.publications):
+        first.setdefault((line.item, _nil_period(line)), line)
+    return first
+
+
+def _declared_nil(
+    periods: Iterable[tuple[str, Period]], config: CountyConfig
+) -> dict[tuple[str, Period], DisclosureItem]:
+    """Return the periodic item for each of the ``periods`` with nothing to report, even if not yet due."""
     declared = {}
-    for line in package.publications:
-        if is_standing_nil(line, package.publications):
-            period = _nil_period(line)
-            item = config.catalogue.governing(line.item, period)
-            if item is not None and item.period_kind and item.takes(period.kind):
-                declared[item.name, period] = item
+    for name, period in periods:
+        item = config.catalogue.governing(name, period)
+        if item is not None and item.period_kind and item.takes(period.kind):
+            declared[item.name, period] = item
     return declared
 
 
@@ -264,11 +276,11 @@ def _obligation_with_file(
 def _obligation_without_file(
     item: DisclosureItem,
     period: Period,
+    nil: Publication | None,
     package: Package,
     config: CountyConfig,
     as_of: date,
 ) -> Obligation:
-    nil = next((line for line in nil_lines(package, item.name) if _nil_period(line) == period), None)
     due, basis = due_of(item, period, package.village.kind, config)
     if nil is not None:
         return Obligation(item, period, ObligationStatus.NIL, due, basis, publication=nil)
@@ -351,20 +363,20 @@ def legal_basis_of(item: DisclosureItem, kind: str, config: CountyConfig, day: d
     return config.law.in_force(item.basis.get(kind, ()), day)
 
 
-def is_standing_nil(line: Publication, register: Sequence[Publication]) -> bool:
-    """Return whether ``line`` declares "nothing to report", and no later correction has replaced it."""
-    return line.kind == RegisterKind.NOTHING_TO_REPORT and not any(
-        (other.kind, other.item) == (RegisterKind.CORRECTED, line.item)
-        and other.attempt > line.attempt
-        and line.stem in (other.stem, other.stem.partition("--")[0])
-        for other in register
-    )
+def standing_nil_lines(register: Sequence[Publication]) -> list[Publication]:
+    """Return the lines that declare "nothing to report", and that no later correction has replaced."""
+    last_attempts: dict[tuple[str, str], int] = {}
+    for line in register:
+        if line.kind == RegisterKind.CORRECTED:
+            for stem in (line.stem, line.stem.partition("--")[0]):
+                last_attempts[line.item, stem] = max(line.attempt, last_attempts.get((line.item, stem), 0))
+    declared = [line for line in register if line.kind == RegisterKind.NOTHING_TO_REPORT]
+    return [line for line in declared if last_attempts.get((line.item, line.stem), 0) <= line.attempt]
 
 
 def nil_lines(package: Package, item: str) -> list[Publication]:
     """Return the item's "nothing to report" lines in publications.csv that no correction has replaced."""
-    register = package.publications
-    return [line for line in register if line.item == item and is_standing_nil(line, register)]
+    return standing_nil_lines([line for line in package.publications if line.item == item])
 
 
 @frozen

@@ -9,8 +9,8 @@ from generator._internal.checks.calendar.obligations import (
     Obligation,
     ObligationStatus,
     first_day_of,
-    is_standing_nil,
     legal_basis_of,
+    standing_nil_lines,
 )
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.model.finding import Finding, Place
@@ -22,6 +22,7 @@ from generator._internal.model.resource import Package, RegisterKind
 def register_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:
     """Yield findings where publications.csv lists a missing file, or says "nothing to report" despite one."""
     files = {(resource.item.name, resource.stem): resource.path for resource in package.resources}
+    standing_nil = set(standing_nil_lines(package.publications))
     for line in package.publications:
         path = files.get((line.item, line.stem))
         if path is None and line.kind == RegisterKind.NOTHING_TO_REPORT:
@@ -32,7 +33,7 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
                 None,
             )
         place = Place(package.publications_path, line.line, "期间")
-        if path is not None and is_standing_nil(line, package.publications):
+        if path is not None and line in standing_nil:
             yield Finding.of("register-contradiction", place, file=path)
         elif line.kind != RegisterKind.NOTHING_TO_REPORT and path is None:
             title = config.catalogue.versions[line.item][-1].title

@@ -9,13 +9,15 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import compress, islice
+from itertools import compress, islice, pairwise
 from typing import TYPE_CHECKING
 
 from generator._internal.formats.cells.swallowed_rows import swallows_rows
 from generator._internal.model.size_limits import LIMITS, ReadLimits
 
 if TYPE_CHECKING:
+    from _csv import Reader
+
     from generator._internal.formats.cells.grid import Cell, Grid
 
 ROW_LIMIT = 100_000
@@ -64,7 +66,19 @@ def swallowing_lines(text: str, separator: str) -> list[int]:
     return [line for line, row in enumerate(_rows_of(text, separator), 1) if swallows_rows(row, separator)]
 
 
-def _rows_of(text: str, separator: str) -> Iterator[list[str]]:
+def written_rows(text: str, separator: str) -> tuple[str, ...]:
+    """Return the text of each row, which may span several lines; nothing if ``text`` is not valid CSV."""
+    lines = io.StringIO(text, newline="").readlines()
+    reader = _rows_of(text, separator)
+    try:
+        ends = [reader.line_num for _row in reader]
+    except csv.Error:
+        return ()
+    rows = ["".join(lines[start:end]).rstrip("\r\n") for start, end in pairwise((0, *ends))]
+    return tuple(rows)
+
+
+def _rows_of(text: str, separator: str) -> Reader:
     # Only a quoted cell needs the space before it skipped.
     skips = f'{separator} "' in text
     return csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True, skipinitialspace=skips)

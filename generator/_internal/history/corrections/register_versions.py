@@ -6,16 +6,14 @@ publication that first contained one of its lines.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cached_property
 from hashlib import sha256
 from itertools import pairwise
 
-from generator._internal.diff.file_diff import respelt_table
-from generator._internal.diff.text_table import CompareProblem, parse_text_table
-from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.history.corrections.correction_kinds import Arrival
+from generator._internal.history.corrections.register_rows import RegisterRows, Row, Rows
 from generator._internal.history.logged_lines import logged_lines
 from generator._internal.history.public_versions import PublicContents, PublicVersion, is_record, record_of
 from generator._internal.history.timeline import FileVersion, Timeline
@@ -24,9 +22,8 @@ from generator._internal.model.resource import Publication, RegisterKind
 from generator._internal.records.publications_file import IDENTITY, KIND, NOTE, PERIOD
 from generator._internal.records.stored_files import canonical_path
 
-_Row = Mapping[str, str]
-# The rows of one version by line; None where that version is lost or unreadable.
-_Rows = Mapping[int, _Row] | None
+# The reasons that one version gives, by the identifying cells of their rows; None for a lost version.
+_Reasons = Mapping[tuple[str | None, ...], Sequence[str | None]] | None
 
 
 class RegisterVersions:
@@ -51,33 +48,33 @@ class RegisterVersions:
         self._as_of = as_of
         self._read = read
         self._erased = erased
-        self._schema = schema
-        self._parsed: dict[bytes, _Rows] = {}
+        self._rows = RegisterRows(schema)
 
     def arrivals(self, lines: Sequence[Publication]) -> Iterator[tuple[int, Arrival]]:
         """Yield the line number and the first appearance of each row in ``lines`` that declares a correction.
 
         A row that exists only in a preview has line number 0, and appears with the next publication.
         """
-        for line in (line for line in lines if line.kind == RegisterKind.CORRECTED):
-            if not line.line:
-                yield 0, Arrival("", PublicVersion(0, self._as_of, self._as_of, "", self._path), True)
-                continue
-            row = (self._rows(self._content) or {}).get(line.line)
-            if row is None:
-                continue
-            versions = self._timeline.of(self._path)
-            committed, is_commit_proved = _first_version_with(
-                [self._rows(self._committed[version.blob]) for version in versions], row
-            )
-            public_index, is_publication_proved = _first_version_with(
-                [self._public_rows(version) for version in self._public], row
-            )
+        corrections = [line for line in lines if line.kind == RegisterKind.CORRECTED]
+        if any(not line.line for line in corrections):
+            yield 0, Arrival("", PublicVersion(0, self._as_of, self._as_of, "", self._path), True)
+        numbers = [line.line for line in corrections if line.line]
+        if not numbers:
+            return
+        current = self._rows.of(self._content) or {}
+        wanted = {number: current[number] for number in numbers if number in current}
+        kinds = {row.get(KIND) for row in wanted.values()}
+        versions = self._timeline.of(self._path)
+        in_commits = [_reasons(self._rows.of(self._committed[version.blob]), kinds) for version in versions]
+        in_public = [_reasons(self._public_rows(version), kinds) for version in self._public]
+        for number, row in wanted.items():
+            committed, is_commit_proved = _first_version_with(in_commits, row)
+            public_index, is_publication_proved = _first_version_with(in_public, row)
             commit = versions[committed].commit.id if committed is not None and is_commit_proved else ""
             # Index 0 is the village's first publication. A row that it already had was written at an unknown
             # earlier time, so that row gets no published version.
             yield (
-                line.line,
+                number,
                 Arrival(commit, self._public[public_index] if public_index else None, is_publication_proved),
             )
 
@@ -127,7 +124,7 @@ class RegisterVersions:
     def _went_with_its_change(self, declaration: tuple[str, ...], file: Sequence[FileVersion]) -> bool:
         """Return whether the commit that removed a declared correction also undid the change to ``file``."""
         register = self._timeline.of(self._path)
-        has = [declaration in _declarations(self._rows(self._committed[one.blob])) for one in register]
+        has = [declaration in _declarations(self._rows.of(self._committed[one.blob])) for one in register]
         places = {version.commit.id: index for index, version in enumerate(file)}
         turns = [
             places.get(version.commit.id, 0)
@@ -168,44 +165,39 @@ class RegisterVersions:
             public.append(PublicVersion(0, day, self._as_of, digest, self._path))
         return public
 
-    def _public_rows(self, version: PublicVersion) -> _Rows:
-        return self._rows(self._contents.of(version.digest) if version.digest else b"")
-
-    def _rows(self, content: bytes | None) -> _Rows:
-        if content is not None and content not in self._parsed:
-            self._parsed[content] = _parse(content, self._schema)
-        return None if content is None else self._parsed[content]
+    def _public_rows(self, version: PublicVersion) -> Rows:
+        return self._rows.of(self._contents.of(version.digest) if version.digest else b"")
 
 
-def _parse(content: bytes, schema: TableSchema) -> _Rows:
-    try:
-        table = respelt_table(content, schema, "") or parse_text_table(detect_and_decode(content)[1])
-    except TextProblem:
-        return None
-    if isinstance(table, CompareProblem):
-        return None
-    rows = (dict(zip(table.columns, cells, strict=True)) for cells in table.rows())
-    return dict(zip(table.lines, rows, strict=True))
-
-
-def _declarations(rows: _Rows) -> set[tuple[str, ...]]:
+def _declarations(rows: Rows) -> set[tuple[str, ...]]:
     """Return the identifying cells and the reason of each row that declares a correction."""
     corrected = (row for row in (rows or {}).values() if row.get(KIND) == RegisterKind.CORRECTED)
     return {tuple(row.get(name, "") for name in (*IDENTITY, NOTE)) for row in corrected}
 
 
-def _first_version_with(versions: Sequence[_Rows], wanted: _Row) -> tuple[int | None, bool]:
+def _reasons(rows: Rows, kinds: Container[str | None]) -> _Reasons:
+    """Return the reasons in those of a version's ``rows`` that are of one of the ``kinds``."""
+    if rows is None:
+        return None
+    reasons: dict[tuple[str | None, ...], list[str | None]] = {}
+    for row in rows.values():
+        if row.get(KIND) in kinds:
+            reasons.setdefault(tuple(map(row.get, IDENTITY)), []).append(row.get(NOTE))
+    return reasons
+
+
+def _first_version_with(versions: Sequence[_Reasons], wanted: Row) -> tuple[int | None, bool]:
     """Return the index of the first version with the row ``wanted``, and whether it is certainly new there.
 
     That is uncertain if the previous version is lost, or had the same row with a different reason. Once a row
     has been removed, for example by a revert, a later row with the same identifying cells counts as new.
     """
     is_new = True
-    identity = [wanted.get(name) for name in IDENTITY]
-    for index, rows in enumerate(versions):
-        same = [row for row in (rows or {}).values() if list(map(row.get, IDENTITY)) == identity]
-        if any(row.get(NOTE) == wanted.get(NOTE) for row in same):
+    identity = tuple(map(wanted.get, IDENTITY))
+    for index, reasons in enumerate(versions):
+        if reasons is None:
+            continue
+        if wanted.get(NOTE) in reasons.get(identity, ()):
             return index, is_new and (not index or versions[index - 1] is not None)
-        if rows is not None:
-            is_new = not same
+        is_new = identity not in reasons
     return None, False

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from pathlib import Path
 
-from generator._internal.checks.calendar.obligations import is_standing_nil
+from generator._internal.checks.calendar.obligations import standing_nil_lines
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.formats.cells.damaged_text import harmless
 from generator._internal.formats.csv_text import format_csv
@@ -59,7 +59,7 @@ def entry_for(
         # A record for a period that was published as 本期无 corrects that.
         stems = (draft.stem, draft.period.text)
         of_period = (line for line in lines if line.item == draft.item.name and line.stem in stems)
-        existing = [line for line in of_period if is_standing_nil(line, lines)]
+        existing = [line for line in of_period if line in standing_nil_lines(lines)]
     elif existing and not is_correction:
         return None
     footer = draft.footer
@@ -90,7 +90,7 @@ def entry_for(
     is_demanded = (
         config.settings.requires_register
         or draft.says_nothing
-        or any(is_standing_nil(line, lines) for line in existing)
+        or any(line in standing_nil_lines(lines) for line in existing)
         or (draft.item.is_private and not existing)
     )
     ordered = {column.name: cells.get(column.name, "") for column in columns}
