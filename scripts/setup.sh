@@ -5,6 +5,7 @@
 # editable install. Adds the Debian packages that are missing when it may (as root, or by sudo without
 # a password); otherwise it prints the command to run. Only system and soak need more of them than git
 # and Python's venv. When nothing has changed it does nothing.
+# Installs with uv, which is several times faster than pip, and with pip where uv does not work.
 # PYTHON names the interpreter for a new .venv.
 set -eu
 cd "$(dirname "$0")/.."
@@ -243,15 +244,61 @@ if [ -n "$soak" ] || [ "$kind" = bench ]; then
 fi
 
 # 4. The lock, then the project itself.
+pip_setting() { # name; as in pip, the environment overrides the configuration files
+    for section in :env: install global; do
+        printf '%s\n' "$pip_settings" | sed -n "s/^$section\.$1=.\(.*\).\$/\1/p"
+    done | sed -n -e 's/\\n/ /g' -e 1p
+}
+
+fetch_uv() { # fails if uv would not reach the package index in the way that pip does
+    pip_settings=$("$venv_python" -m pip config list) || return 1
+    [ -z "$(pip_setting proxy)$(pip_setting client-cert)" ] || return 1
+    (apart installer) || return 1
+    uv=build/installer/bin/uv
+}
+
+# uv does not read pip's settings. An index's address may hold a password, so it stays off the command line.
+with_uv() ( # arguments of pip install
+    index=$(pip_setting index-url)
+    [ -z "$index" ] || export UV_DEFAULT_INDEX="$index"
+    indexes=$(pip_setting extra-index-url)
+    [ -z "$indexes" ] || export UV_INDEX="$indexes" UV_INDEX_STRATEGY=unsafe-first-match
+    certificates=$(pip_setting cert)
+    [ -z "$certificates" ] || export SSL_CERT_FILE="$certificates"
+    if pip_setting no-index | grep -Eiqx '1|y|yes|t|true|on'; then
+        set -- --no-index "$@"
+    fi
+    for links in $(pip_setting find-links); do
+        # pip ignores a folder that does not exist, whereas uv fails.
+        case $links in *://*) ;; *) [ -e "$links" ] || continue ;; esac
+        set -- --find-links "$links" "$@"
+    done
+    # With this variable set, Python would compile the libraries again in every process.
+    [ -z "${PYTHONDONTWRITEBYTECODE:-}" ] || export UV_COMPILE_BYTECODE=1
+    # uv does not check the hashes of the unpacked files in its cache.
+    "$uv" pip install --quiet --no-config --no-cache --python "$venv_python" "$@"
+)
+
+install_packages() { # arguments of pip install
+    if [ -n "$uv" ]; then
+        with_uv "$@" >/dev/null 2>&1 && return
+        say "uv failed; using pip instead" "uv 没有装成，改用 pip"
+        uv=
+    fi
+    "$venv_python" -m pip install --quiet "$@"
+}
+
 lock_is_installed && exit 0
-say "Installing $lock (first time: a minute or two)" "正在安装 ${lock}（首次约需一两分钟）"
+say "Installing $lock (first time: about a minute)" "正在安装 ${lock}（首次约需一分钟）"
 export PIP_DISABLE_PIP_VERSION_CHECK=1
 # pip takes a half-unpacked package for installed, so .venv is made anew after an interruption.
 trap 'rm -f .venv/.made; exit 130' INT TERM HUP
-"$venv_python" -m pip install --quiet --require-hashes --no-deps -r "$lock" ||
+uv=
+fetch_uv >/dev/null 2>&1 || say "uv cannot be used here; using pip instead" "这里用不了 uv，改用 pip"
+install_packages --require-hashes --no-deps -r "$lock" ||
     fail "The packages of $lock could not be installed; see pip's message above." \
         "依赖安装失败，请看上面 pip 的提示。"
-"$venv_python" -m pip install --quiet --no-deps --no-build-isolation --editable . ||
+install_packages --no-deps --no-build-isolation --editable . ||
     fail "The project itself could not be installed; see pip's message above." \
         "项目本身安装失败，请看上面 pip 的提示。"
 # What an older lock left behind does not count.

@@ -106,6 +106,7 @@ def test_every_requirement_is_locked_with_a_hash(lock: Path):
 def test_packages_are_installed_by_their_hashes():
     script = (ROOT / "scripts" / "setup.sh").read_text(encoding="utf-8")
 
-    installs = re.findall("-m pip install.*", script.replace("\\\n", " "))
+    commands = re.findall("(?:pip install|install_packages) .*", script.replace("\\\n", " "))
+    installs = [command for command in commands if not command.endswith('"$@"')]
     assert [line for line in installs if "--require-hashes" not in line and "--no-deps" not in line] == []
     assert len(installs) >= 3
