@@ -12,6 +12,7 @@ from pathlib import Path
 
 from generator._internal.config.config_reader import load_section
 from generator._internal.formats.csv_layout import labels_of
+from generator._internal.formats.text_piece import TOO_MANY_ROWS
 from generator._internal.messages import _
 from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.model.finding import Severity
@@ -38,6 +39,9 @@ class AllowlistEntry:
 
     def covers(self, leak: Leak, file: str, day: date) -> bool:
         """Return whether this entry allows ``leak`` on ``day``; ``file`` is its path in the county."""
+        # An allowance for unreadable files must not let a readable table into the history unscanned.
+        if leak.where == TOO_MANY_ROWS:
+            return False
         return (
             leak.kind == self.kind
             and (self.column is None or leak.column in (self.column, *labels_of([self.column])))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from generator._internal.formats.text_piece import TOO_LARGE
+from generator._internal.formats.text_piece import TOO_LARGE, TOO_MANY_ROWS
 from generator._internal.model.finding import Severity
 from generator._internal.model.frozen import frozen
 
@@ -61,7 +61,7 @@ class Leak:
     @property
     def is_oversized(self) -> bool:
         """Return whether this reports a file that was too large to be scanned."""
-        return self.kind == UNREADABLE and (self.where or "").rpartition(";")[2] == TOO_LARGE
+        return self.kind == UNREADABLE and (self.where or "").rpartition(";")[2] in (TOO_LARGE, TOO_MANY_ROWS)
 
     def facts(self) -> dict[str, str | int | None]:
         """Return the leak as a dictionary for JSON reports; the keys are always the same."""

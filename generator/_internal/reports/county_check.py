@@ -21,6 +21,7 @@ from generator._internal.checks.registry import (
 )
 from generator._internal.checks.succession import successions
 from generator._internal.config.county_config import CountyConfig, load_config, mask_digits
+from generator._internal.formats.cells.text_file import ROW_LIMIT
 from generator._internal.messages.languages import Language
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
@@ -53,6 +54,7 @@ class CheckJob:
     # Only findings in files below these paths are wanted; () means all.
     below: Sequence[str] = ()
     read: ReadRecords | None = None
+    scans_long_tables: bool = True
 
 
 class CheckWorker:
@@ -64,6 +66,7 @@ class CheckWorker:
         self.language = job.language
         self.below = job.below
         self.read = job.read
+        self.scans_long_tables = job.scans_long_tables
         self.package_reader = PackageReader(job.config)
         self.gate = PrivacyGate(job.config, job.townships, job.as_of)
 
@@ -88,11 +91,14 @@ def check_county(
     loaded: tuple[CountyConfig, County | None] | None = None,
     checked: Callable[[int, int], None] = lambda done, total: None,
     read: ReadRecords | None = None,
+    scans_long_tables: bool = True,
 ) -> CheckResult[FindingStore]:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
     ``progress(done, total)`` reports on receipts that have not been scanned before, ``checked`` on villages.
     ``loaded`` holds the county's configuration and villages, if the caller has them already.
+    A caller that fails on every error, and passes no record on, can turn off ``scans_long_tables``. A table
+    that is refused for having too many rows is then reported as not scanned.
     """
     config, county = loaded or (load_config(root), None)
     require_valid_checks(config.catalogue)
@@ -102,7 +108,9 @@ def check_county(
         county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    job = CheckJob(config, county.townships, as_of, below=below, read=read)
+    job = CheckJob(
+        config, county.townships, as_of, below=below, read=read, scans_long_tables=scans_long_tables
+    )
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     succession = _succession_findings(county, villages, job)
     findings = _store((*county.findings, *leaks, *succession), below)
@@ -189,7 +197,8 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
         len(resource.table) + sum(map(len, resource.parts.values()))
         for resource in checked_village.package.resources
     )
-    leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing)))
+    long_tables = () if worker.scans_long_tables else _long_tables(checked_village.findings)
+    leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing, long_tables)))
     readings = []
     if worker.read and not any(leak.is_error for leak in leaks):
         readings = worker.read(checked_village)
@@ -197,6 +206,12 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
     report_only = findings_of(REPORT_CHECKS, checked_village.package)
     findings = _store((*checked_village.findings, *report_only, *leaks), worker.below)
     return CheckResult(findings, 1, rows, tuple(readings))
+
+
+def _long_tables(findings: Iterable[Finding]) -> set[str]:
+    """Return the files that are refused for exceeding ``ROW_LIMIT``, rather than a tally's lower limit."""
+    places = [finding.place for finding in findings if finding.code == "rows-too-many"]
+    return {place.file for place in places if (place.line or 0) > ROW_LIMIT}
 
 
 def _store(findings: Iterable[Finding], below: Sequence[str]) -> FindingStore:

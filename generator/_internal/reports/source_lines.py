@@ -12,6 +12,7 @@ from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.schema_files import schema_files
 from generator._internal.formats.cells.header_names import Vocabulary
 from generator._internal.formats.cells.quoting import is_long_number
+from generator._internal.formats.cells.text_file import has_too_many_rows
 from generator._internal.formats.csv_text import rows_as_written, split_table
 from generator._internal.formats.decode_text import decode_or_none
 from generator._internal.model.finding import Finding, Place
@@ -60,6 +61,8 @@ class SourceLines:
         if not path.is_relative_to(self._config.settings.content) or not path.is_file():
             return ""
         content = self._read(path)
+        if has_too_many_rows(file, content):
+            return ""
         self._count += 1
         leaks = LeakScanner().scan(file, read_file(file, content), is_content=True)
         if any(leaks) or self._folders.leak_in(file, lambda: content):

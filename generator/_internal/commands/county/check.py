@@ -169,6 +169,7 @@ def _check_files(
         loaded=loaded,
         checked=draw_progress,
         read=_reader_of_files(below, loaded[0]) if reads_back else None,
+        scans_long_tables=False,
     )
     findings = result.findings
     if validates:

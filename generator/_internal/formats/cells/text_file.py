@@ -66,6 +66,18 @@ def swallowing_lines(text: str, separator: str) -> list[int]:
     return [line for line, row in enumerate(_rows_of(text, separator), 1) if swallows_rows(row, separator)]
 
 
+def has_too_many_rows(name: str, content: bytes) -> bool:
+    """Return whether the file is a CSV table with a filled row beyond ``ROW_LIMIT``."""
+    if not name.lower().endswith(".csv") or max(content.count(b"\n"), content.count(b"\r")) < ROW_LIMIT:
+        return False
+    try:
+        text = detect_and_decode(content.removesuffix(_DOS_END))[1]
+        rows = _rows_of(text, delimiter_of(text[:_SAMPLE_CHARACTERS]))
+        return any("".join(row).strip() for row in islice(rows, ROW_LIMIT, None))
+    except (TextProblem, csv.Error):
+        return False
+
+
 def written_rows(text: str, separator: str) -> tuple[str, ...]:
     """Return the text of each row, which may span several lines; nothing if ``text`` is not valid CSV."""
     lines = io.StringIO(text, newline="").readlines()

@@ -103,6 +103,7 @@ REASONS: dict[str, str] = {
     "symlink": N_("是一个链接，没有跟随"),
     "no-text": N_("是扫描的图片，没有文字"),
     "too-large": N_("太大，或解压后太大，没有读完"),
+    "too-many-rows": N_("行数超过上限（请按期间分开）"),
     "unclear": N_("图上有看不清的字"),
     "unread-code": N_("有一个二维码读不出来"),
     "no-code-reader": N_("这台电脑不会读图上的二维码和条形码（请重新安装 cunwu[ocr]）"),

@@ -15,6 +15,7 @@ from generator._internal.config.catalogue.forbidden_columns import is_person_hea
 from generator._internal.formats.text_piece import (
     LEFT_TO_A_PERSON,
     TOO_LARGE,
+    TOO_MANY_ROWS,
     UNSEEN,
     Extracted,
     Notice,
@@ -123,6 +124,10 @@ class LeakScanner:
     def refuse_unopened(self, file: str, where: str | None = None) -> Leak:
         """Return the error of a file too large to be opened, wherever it lies: nothing in it was seen."""
         return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=joined(where or "", TOO_LARGE))
+
+    def refuse_long_table(self, file: str) -> Leak:
+        """Return the error of a record that is not scanned, because it has too many rows to be published."""
+        return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=TOO_MANY_ROWS)
 
     def scan_name(self, file: str, where: str | None = None) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -62,11 +62,16 @@ class PrivacyGate:
         self._totals = {guest.name: guest.schema for guest in guests if guest}
         self._contacts = {township.folder: township.contacts for township in townships}
 
-    def leaks_of_records(self, village: Village, listing: VillageFiles | None = None) -> list[Leak]:
-        """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``."""
+    def leaks_of_records(
+        self, village: Village, listing: VillageFiles | None = None, long_tables: Container[str] = ()
+    ) -> list[Leak]:
+        """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``.
+
+        The records at the paths ``long_tables`` get a warning instead of a scan. The caller must refuse them.
+        """
         folders = [root / village.folder for root in self._roots()]
         files = listing or list_files(village, self._config)
-        found = self._scan_paths(filter(Path.is_dir, folders), self._offices(village), files)
+        found = self._scan_paths(filter(Path.is_dir, folders), self._offices(village), files, long_tables)
         leaks = list(map(oversized_as_warning, found))
         register = files.publications
         if register and isinstance(content := register.read(), bytes):
@@ -169,10 +174,16 @@ class PrivacyGate:
         return [root for root in (settings.content, settings.private_content) if root is not None]
 
     def _scan_paths(
-        self, paths: Iterable[Path], offices: frozenset[str], listing: VillageFiles | None = None
+        self,
+        paths: Iterable[Path],
+        offices: frozenset[str],
+        listing: VillageFiles | None = None,
+        long_tables: Container[str] = (),
     ) -> list[Leak]:
         named = [(path, self._config.display_path(path)) for path in paths]
-        return self._not_allowed(scan_entries(named, offices=offices, listing=listing))
+        return self._not_allowed(
+            scan_entries(named, offices=offices, listing=listing, long_tables=long_tables)
+        )
 
     def _not_allowed(self, leaks: Iterable[Leak]) -> list[Leak]:
         return list(self._allowlist.keep(leaks, self._day))

@@ -22,6 +22,7 @@ from generator._internal.formats.text_piece import (
     FORMAT,
     LINK,
     TOO_LARGE,
+    TOO_MANY_ROWS,
     Extracted,
     Limits,
     unreadable,
@@ -148,11 +149,13 @@ def scan_entries(
     offices: frozenset[str] = frozenset(),
     tally: Tally | None = None,
     listing: VillageFiles | None = None,
+    long_tables: Container[str] = (),
 ) -> list[Leak]:
     """Return the leaks in a county's own folders and files; ``named`` pairs each path with its display name.
 
     They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
-    not opened a second time; any other file among them is read from the disk.
+    not opened a second time; any other file among them is read from the disk. The files with the display
+    names ``long_tables`` are refused instead of being scanned.
     """
     entries: list[_Entry] = []
     for path, display_path in named:
@@ -166,6 +169,9 @@ def scan_entries(
     # A custom page may be longer than a village's record.
     limits = LIMITS if listing else PUBLISHED_LIMITS
     entries = [entry if entry.path in read else _limited(entry, Limits(), limits) for entry in entries]
+    entries = [
+        replace(one, problem=TOO_MANY_ROWS) if one.display_path in long_tables else one for one in entries
+    ]
     return list(_scan(entries, CountyContext(offices, ("",)), tally or Tally(), Limits(), sources=sources))
 
 
@@ -224,6 +230,8 @@ def _scan(
         leaks = [*scanner.scan_name(entry.display_path)]
         if entry.problem == TOO_LARGE:
             leaks.append(scanner.refuse_unopened(entry.display_path))
+        elif entry.problem == TOO_MANY_ROWS:
+            leaks.append(scanner.refuse_long_table(entry.display_path))
         elif entry.path in picture_leaks:
             leaks += (
                 replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]

@@ -10,6 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from generator._internal.config.county_config import load_config, printable
+from generator._internal.formats.cells.text_file import has_too_many_rows
 from generator._internal.formats.text_piece import Limits, joined, lines_of, with_location
 from generator._internal.git.cat_file import BlobReader
 from generator._internal.git.queries import (
@@ -64,6 +65,8 @@ class _Additions:
     messages: Sequence[GitMessage] = ()
     scanned_logs: Mapping[str, bytes] = field(default_factory=dict)
     is_coming: _IsIncoming = never_new
+    # A staged table with too many rows can still be split. One that is committed already has to be scanned.
+    is_staged: bool = False
 
 
 def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
@@ -127,7 +130,8 @@ def scan_range(
 def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield the leaks in the next commit, read from the staging area."""
     changes = list_staged(root)
-    yield from _scan_additions(_Additions(root, changes, is_coming=always_new), "", tally or Tally())
+    additions = _Additions(root, changes, is_coming=always_new, is_staged=True)
+    yield from _scan_additions(additions, "", tally or Tally())
     if registers := [change for change in changes if change.path.endswith("/publications.csv")]:
         yield from _new_listed_names(root, registers)
 
@@ -154,8 +158,8 @@ def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Le
 def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterator[Leak]:
     """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
 
-    The context takes every village.yaml to gather. It excuses office telephones and sets the severity of
-    unreadable files, so a change that is clean without it is clean with it.
+    The context takes every village.yaml to gather. It excuses office telephones, and files that are not
+    records, so a change that is clean without it is clean with it.
     """
 
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
@@ -166,7 +170,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
     yield from _misplaced_lists(additions.root, additions.changes, commit)
     if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
-        if not list(scan(CountyContext(frozenset(), ()), trial)):
+        if not list(scan(CountyContext(frozenset(), ("",)), trial)):
             tally.files += trial.files
             tally.unseen += trial.unseen
             return
@@ -276,6 +280,8 @@ def _scan_files(
         location = _location("commit", change.commit)
         if isinstance(content, int):
             leaks = [scanner.refuse_unopened(name, location)]
+        elif additions.is_staged and context.holds(name) and has_too_many_rows(name, content):
+            leaks = [scanner.refuse_long_table(name)]
         else:
             scanned = additions.scanned_logs.get(change.path, b"")
             extracted = read_file(name, _blank_scanned_lines(content, scanned), limits)
