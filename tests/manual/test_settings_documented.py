@@ -25,7 +25,14 @@ from tests.support.manual.tables import named, named_below, rows_below
 from tests.support.sample import ROOT
 
 # Told by one process of ours to another; nobody sets them.
-_INWARD = {"CUNWU_CARRIED", "CUNWU_PUBLISHING", "CUNWU_RECEIVED", "CUNWU_PASSPHRASE", "CUNWU_QUIET"}
+_INWARD = {
+    "CUNWU_CARRIED",
+    "CUNWU_PUBLISHING",
+    "CUNWU_RECEIVED",
+    "CUNWU_PASSPHRASE",
+    "CUNWU_QUIET",
+    "CUNWU_SCANNED",
+}
 _THRESHOLD = re.compile(r"threshold: *([a-z_]+)")
 _ROLE = re.compile(r'role: *"?([a-z_]+)')
 _VARIABLE = re.compile(r"\bCUNWU(?:_[A-Z]+)*\b")

@@ -15,7 +15,7 @@ from generator._internal.config.people import FILE as PEOPLE
 from generator._internal.config.people import People
 from generator._internal.config.settings import BASIC_ITEMS
 from generator._internal.git.hooks.install_diff_driver import install_driver
-from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.hooks.install_hooks import has_shared_hooks, install_hooks
 from generator._internal.git.init_repository import init_repository
 from generator._internal.messages import N_, _
 from generator._internal.messages.languages import SOURCE
@@ -179,7 +179,8 @@ def _guarded_repository(root: Path, files: Mapping[str, bytes], driver: tuple[st
     with _undone_on_failure(root):
         write_repository_files(root, files)
         init_repository(root)
-        install_hooks(root, is_server=False, force=False)
+        if not has_shared_hooks(root):
+            install_hooks(root, is_server=False, force=False)
         install_driver(root, *driver)
         yield
 

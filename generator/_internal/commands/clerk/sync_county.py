@@ -6,14 +6,22 @@ Lists of persons and scanned receipts go through a second, private repository; `
 from __future__ import annotations
 
 import os
+import sys
+from contextlib import redirect_stdout
+from functools import partial
 from pathlib import Path
 
 import click
 
 from generator._internal.commands.common_options import root_option
-from generator._internal.commands.terminal import TERMINAL
-from generator._internal.messages import N_
+from generator._internal.commands.leak_report import find_leaks, print_leaks
+from generator._internal.commands.terminal import TERMINAL, warn
+from generator._internal.git.remote.outgoing_commits import OutgoingCommits
+from generator._internal.messages import N_, _
+from generator._internal.model.finding import SetupError
+from generator._internal.privacy.leaks import has_errors
 from generator._internal.server.sync.sync_clone import fetch_receipts, send_before_push, sync_clone
+from generator._internal.system.disk_errors import problem_text
 
 
 @click.command(name="sync")
@@ -29,5 +37,30 @@ def sync_county(address: str, root: Path, before_push: bool, receipts: bool) -> 
         )
     elif before_push:
         send_before_push(root, address, TERMINAL)
-    elif not sync_clone(root, address, TERMINAL):
+    elif not sync_clone(root, address, TERMINAL, partial(_passes_scan, root)):
         raise SystemExit(1)
+
+
+def _passes_scan(root: Path, commits: OutgoingCommits) -> bool:
+    """Report the personal data in ``commits`` on standard error, and return whether they may be sent."""
+    try:
+        leaks, tally = (
+            find_leaks(root, pushed=commits.span) if commits.base else find_leaks(root, history=True)
+        )
+    except SetupError as error:
+        warn(problem_text(error) or "")
+        warn(_("个人信息检查没有做完，所以没有放行。请看上面的提示，改好后重试。"))
+        return False
+    if leaks or tally.unseen:
+        with redirect_stdout(sys.stderr):
+            print_leaks(leaks, tally)
+    if not has_errors(leaks):
+        return True
+    warn(
+        _(
+            "推送没有完成：上面这些地方有不该公开的个人信息或无法检查的文件，"
+            "后来的提交已删去的也算，历史里仍看得到。"
+            "请用 git rebase -i 改写有问题的提交，或 git reset --soft 后重新提交，再推送。"
+        )
+    )
+    return False

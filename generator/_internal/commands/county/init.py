@@ -14,7 +14,7 @@ import click
 from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
 from generator._internal.commands.county.upgrade import unpinned
-from generator._internal.commands.terminal import say
+from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
 from generator._internal.config.people import FILE as PEOPLE
@@ -23,6 +23,7 @@ from generator._internal.config.site_address import NO_ADDRESS, is_address
 from generator._internal.config.yaml_edit import with_values
 from generator._internal.formats.cells.quoting import typed
 from generator._internal.git.hooks.install_diff_driver import driver_commands
+from generator._internal.git.hooks.install_hooks import missing_hooks_warning
 from generator._internal.git.init_repository import require_recent_git
 from generator._internal.messages import N_, _, for_user, ngettext
 from generator._internal.messages.languages import ENGLISH, SOURCE
@@ -154,6 +155,8 @@ def init(
         say(note)
     if not is_pinned(engine.requirement):
         say(unpinned())
+    if warning := missing_hooks_warning(folder):
+        warn(warning)
     _print_next_steps(folder, private_folder, answers)
 
 

@@ -1,40 +1,17 @@
-"""cunwu privacy: scans for personal data and reports location and kind, never the value.
-
-A leak is personal data where it must not be. The allowlist ("allowances") holds the leaks that a county
-accepts. A purge is an earlier rewrite of the git history that removed a leak.
-"""
+"""cunwu privacy: scans for personal data and reports location and kind, never the value."""
 
 from __future__ import annotations
 
 import json
-import os
-import shlex
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
-from datetime import UTC, datetime
 from pathlib import Path
 
 import click
 
 from generator._internal.commands.click_messages import translated_command
-from generator._internal.commands.common_options import china_date, county_around, show_pictures_read
-from generator._internal.commands.terminal import detail, say, warn
-from generator._internal.config.settings import load_settings
-from generator._internal.formats.ocr.reader import ocr_problem, use_models
-from generator._internal.messages import N_, _, in_user_language, join_texts, ngettext
-from generator._internal.messages.counts import finding_counts
-from generator._internal.messages.findings.privacy_findings import (
-    IN_PICTURE,
-    KINDS,
-    MOVE_NAMED_LIST,
-    PLACES,
-    describe_location,
-    is_in_picture,
-)
-from generator._internal.model.finding import Finding, Place, SetupError
-from generator._internal.privacy.allowlist import Allowlist, load_allowances
-from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, has_errors, oversized_as_warning
-from generator._internal.privacy.scan.scan_folder import Tally, scan_path
+from generator._internal.commands.leak_report import find_leaks, print_leaks
+from generator._internal.commands.terminal import say
+from generator._internal.messages import N_, _
+from generator._internal.privacy.leaks import has_errors
 
 
 class _PrivacyGroup(click.Group):
@@ -92,155 +69,18 @@ def scan(
     """Print the leaks and exit 1 when any of them is an error."""
     if sum((history, pushed is not None, staged, message is not None)) > 1:
         raise click.UsageError(_("--history、--range、--staged、--message 只能选一个"))
-    folder = path if path.is_dir() else path.parent
-    county = county_around(folder.resolve())
-    if county is not None:
-        with suppress(SetupError):  # a county that cannot be built is scanned all the same
-            use_models(load_settings(county).ocr_models)
-    allowlist = load_allowances(county or folder.resolve())
-    tally = Tally()
-    if history or staged or pushed is not None or message is not None:
-        base, leaks = _git_leaks(folder, history, pushed, message, tally)
-    else:
-        base = folder.resolve()
-        leaks = scan_path(path, exclude=exclude, tally=tally, progress=show_pictures_read)
-    if county is None and (history or pushed is not None):
-        # A server keeps the repository without its files.
-        allowlist = _allowances_pushed(base, pushed)
-    if before_build:
-        leaks = map(oversized_as_warning, leaks)
-    top_folder = county or base
-
-    def named(file: str) -> str:
-        return Path(os.path.relpath(base / file, top_folder)).as_posix()
-
-    reported = list(allowlist.keep(leaks, china_date(datetime.now(UTC)), named=named))
-    if base == top_folder and not (staged or pushed or message):
-        reported.extend(allowlist.unused())
+    reported, tally = find_leaks(
+        path,
+        history=history,
+        pushed=pushed,
+        staged=staged,
+        message=message,
+        exclude=exclude,
+        before_build=before_build,
+    )
     if form == "json":
         say(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
-        with in_user_language():
-            for line in report_lines(reported):
-                say(line)
-        (say if reported or tally.unseen else detail)(summary_line(reported, tally))
+        print_leaks(reported, tally)
     if has_errors(reported):
         raise SystemExit(1)
-
-
-def _git_leaks(
-    folder: Path, history: bool, pushed: str | None, message: Path | None, tally: Tally
-) -> tuple[Path, Iterable[Leak]]:
-    from generator._internal.git.queries import find_top
-    from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
-
-    top_folder = find_top(folder)
-    if top_folder is None:
-        raise click.UsageError(_("{path} 不在 git 仓库里").format(path=folder))
-    if message is not None:
-        return top_folder, scan_message(message.read_text(encoding="utf-8", errors="replace"), tally=tally)
-    if history:
-        return top_folder, scan_history(top_folder, tally=tally)
-    if pushed is not None:
-        # Hooks name the commit that is pushed; the publishing script asks up to HEAD, which is stored.
-        is_push = not pushed.endswith("..HEAD")
-        return top_folder, scan_range(
-            top_folder, _without_erased(top_folder, pushed), tally=tally, is_push=is_push
-        )
-    return top_folder, scan_staged(top_folder, tally=tally)
-
-
-def _without_erased(top_folder: Path, pushed: str) -> str:
-    """Return the range to scan; exit 1 where the push brings back what a purge took out."""
-    from generator._internal.git.run_git import git_output
-
-    # Most counties have no purge, and every push waits for these imports.
-    tips = ("HEAD", pushed.rpartition("..")[2])
-    if not any(
-        git_output(top_folder, "ls-tree", "--end-of-options", tip, "purges", in_hook=True) for tip in tips
-    ):
-        return pushed
-    from generator._internal.git.purge.erased_history import check_push
-
-    new_commits, findings = check_push(top_folder, pushed)
-    if findings:
-        from generator._internal.reports.finding_text import line_with_file
-
-        warn(join_texts("\n", map(line_with_file, findings)))
-        raise SystemExit(1)
-    return new_commits
-
-
-def _allowances_pushed(top_folder: Path, pushed: str | None) -> Allowlist:
-    from generator._internal.privacy.scan.scan_git import allowances_at
-
-    return allowances_at(top_folder, (pushed or "").rpartition("..")[2] or "HEAD")
-
-
-def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
-    """Yield the leaks by file, then what could not be checked; of many alike the rest is counted."""
-    if not leaks:
-        return
-    from generator._internal.reports.finding_text import SHOWN_ALIKE, finding_lines
-
-    by_file: dict[str, list[Leak]] = {}
-    for leak in leaks:
-        if leak.kind != UNREADABLE:
-            by_file.setdefault(leak.file, []).append(leak)
-    rest = _("同类的还有 {count} 处没有列出 [{code}]，用 --format json 全部列出")
-    for file, file_leaks in by_file.items():
-        yield file or _(PLACES["commit-message"])
-        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
-    yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
-
-
-def _as_finding(leak: Leak) -> Finding:
-    wording = KINDS[leak.kind]
-    hint = IN_PICTURE if leak.is_error and is_in_picture(leak.where) else wording.hint
-    if leak.kind == PERSON_LIST:
-        hint = _(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
-    place = Place(leak.file, label=place_of(leak).strip())
-    return Finding(leak.kind, place, _(wording.message), _(hint), leak.severity)
-
-
-def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
-    if not leaks:
-        return
-    from generator._internal.reports.finding_text import SHOWN_ALIKE, severity_word
-
-    yield _(KINDS[UNREADABLE].message) + _("：") + _(KINDS[UNREADABLE].hint)
-    # Errors first: they block the commit or the publication.
-    ordered = sorted(leaks, key=lambda leak: not leak.is_error)
-    for leak in ordered[:SHOWN_ALIKE]:
-        yield f"  {severity_word(_as_finding(leak))}{_('：')}{leak.file} {place_of(leak).rstrip('，, ')}"
-    if len(leaks) > SHOWN_ALIKE:
-        yield "  " + _("还有 {count} 处没有列出，用 --format json 全部列出").format(
-            count=len(leaks) - SHOWN_ALIKE
-        )
-
-
-def place_of(leak: Leak) -> str:
-    """Return where in its file a leak stands, in words, with a space behind it; "" for the whole file."""
-    words = []
-    if leak.cell:
-        words.append(_("{cell} 格").format(cell=leak.cell))
-    elif leak.line:
-        words.append(_("第 {line} 行").format(line=leak.line))
-    if leak.column:
-        words.append(_("「{column}」").format(column=leak.column))
-    words.append(describe_location(leak.sheet, leak.where))
-    return " ".join(word for word in words if word) + " " if any(words) else ""
-
-
-def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
-    """Return the last line of a report: how much was read, what was not, what was found."""
-    summary = ngettext("查了 {files} 个文件", tally.files).format(files=tally.files)
-    if tally.unchecked:
-        summary += _("，其中 {unchecked} 个有内容无法检查").format(unchecked=tally.unchecked)
-    if tally.unseen:
-        message = ngettext("，{count} 张图片上的字没有看（{why}），要人看", tally.unseen)
-        summary += message.format(count=tally.unseen, why=_(ocr_problem()))
-    if not leaks:
-        return summary + _("，没有发现不该公开的个人信息")
-    errors = sum(1 for leak in leaks if leak.is_error)
-    return summary + _("：") + finding_counts(errors=errors, warnings=len(leaks) - errors)

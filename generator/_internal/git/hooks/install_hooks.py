@@ -15,13 +15,16 @@ from generator._internal.git.hooks.hook_templates import (
     scripts,
 )
 from generator._internal.git.init_repository import require_recent_git
-from generator._internal.git.run_git import git_output, outside_git, run_git
+from generator._internal.git.run_git import git_lines, git_output, outside_git, run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.system.atomic_write import write_atomic
 
 _SET_ASIDE = ".replaced"
+_HOOKS_PATH = "core.hooksPath"
+# The scopes of git's configuration that apply to a single repository.
+_OWN_SCOPES = ("local", "worktree")
 
 
 @frozen
@@ -56,6 +59,7 @@ def install_publisher(
     ``publish`` is the publishing script; it reads ``settings`` from the repository's git
     configuration. Raises SetupError.
     """
+    _pin_hooks_folder(store)
     hooks = install_hooks(store, is_server=True, force=force)
     for key, value in settings.items():
         run_git(store, "config", key, value)
@@ -65,9 +69,44 @@ def install_publisher(
 
 def install_list_hooks(lists: Path, store: Path, *, force: bool) -> list[InstalledHook]:
     """Install the hooks of the bare repository ``lists``, which belongs to the public one, ``store``."""
+    _pin_hooks_folder(lists)
     hooks = _hooks_folder(lists)
     hooks.mkdir(parents=True, exist_ok=True)
     return [_install(hooks / name, script, force=force) for name, script in list_scripts(store)]
+
+
+def has_shared_hooks(folder: Path) -> bool:
+    """Return whether the repository uses a hooks folder that the global or system configuration names."""
+    setting = git_output(folder, "config", "--type=path", _HOOKS_PATH)
+    if setting is None:
+        return False
+    used = (folder / setting).resolve()
+    for line in git_lines(folder, "config", "--show-scope", "--type=path", "--get-all", _HOOKS_PATH):
+        scope, _tab, path = line.partition("\t")
+        if scope not in _OWN_SCOPES and (folder / path).resolve() == used:
+            return True
+    return False
+
+
+def missing_hooks_warning(folder: Path) -> str:
+    """Return the warning for a clone whose hooks folder lacks our commit hook, or else ""."""
+    # Git cannot make the path absolute if core.hooksPath is empty.
+    hook = folder / (git_output(folder, "rev-parse", "--git-path", "hooks") or "") / "pre-commit"
+    if _is_ours(hook) and os.access(hook, os.X_OK):
+        return ""
+    return _(
+        "提醒：提交时不查个人信息，因为 git 的 core.hooksPath 指定的文件夹里没有 cunwu 的钩子。"
+        "cunwu sync 送出前仍会查。要装钩子，请运行 cunwu privacy install-hook；共用那个文件夹的仓库都会用上"
+    )
+
+
+def _pin_hooks_folder(store: Path) -> None:
+    """Make a server's bare repository run its own hooks, whatever the global configuration says.
+
+    A shared folder would not do: the public and the private repository have different hooks of the same name.
+    """
+    if git_output(store, "config", _HOOKS_PATH) is None or has_shared_hooks(store):
+        run_git(store, "config", _HOOKS_PATH, "hooks")
 
 
 def _hooks_folder(folder: Path) -> Path:

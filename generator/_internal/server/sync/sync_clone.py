@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 
 from generator._internal.config.settings import load_settings
 from generator._internal.git.hooks.install_diff_driver import driver_commands, install_driver
-from generator._internal.git.hooks.install_hooks import install_hooks
+from generator._internal.git.hooks.install_hooks import install_hooks, missing_hooks_warning
 from generator._internal.git.queries import commit_of
 from generator._internal.git.remote.carried_note import forget_carried
 from generator._internal.git.remote.catch_up import catch_up
+from generator._internal.git.remote.outgoing_commits import OutgoingCommits, outgoing_commits
 from generator._internal.git.remote.passwords import asking_once
 from generator._internal.git.remote.push_in_turn import push_in_turn
 from generator._internal.git.remote.push_outcome import Outcome, lacks_backup, read_outcome, without_status
@@ -46,15 +47,20 @@ from generator._internal.server.sync.carry_along import CarryAlong, lists_addres
 from generator._internal.server.sync.left_behind import left_behind, off_main
 from generator._internal.system.console import Console
 
+# Scans commits for personal data, prints what it finds, and returns whether they may be sent.
+ScanCommits = Callable[[OutgoingCommits], bool]
+# Names the range that the pre-push hook need not scan again.
+_SCANNED = "CUNWU_SCANNED"
 
-def sync_clone(root: Path, address: str, console: Console) -> bool:
+
+def sync_clone(root: Path, address: str, console: Console, scan: ScanCommits) -> bool:
     """Return whether everything has arrived, and no publication is known to have failed."""
     require_owner(root)
     with asking_once() as prompts:
-        return _sync(root, address, console, prompts)
+        return _sync(root, address, console, scan, prompts)
 
 
-def _sync(root: Path, address: str, console: Console, prompts: Mapping[str, str]) -> bool:
+def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts: Mapping[str, str]) -> bool:
     repo_root = repository_root(root)
     if repo_root is None:
         raise outside_git(root)
@@ -66,6 +72,8 @@ def _sync(root: Path, address: str, console: Console, prompts: Mapping[str, str]
     tracked = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
     if git_output(repo_root, "config", "core.hooksPath") is None:
         install_hooks(repo_root, is_server=False, force=False)
+    elif warning := missing_hooks_warning(repo_root):
+        console.warn(warning)
     install_driver(repo_root, *driver_commands(root))
     _pull(repo_root, remote, tracked, prompts)
     has_new_commits = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
@@ -78,7 +86,7 @@ def _sync(root: Path, address: str, console: Console, prompts: Mapping[str, str]
         result = push_in_turn(
             repo_root,
             tracked,
-            push=lambda: _push(repo_root, remote, f"{branch}:{upstream}", prompts),
+            push=lambda: _push(repo_root, remote, f"{branch}:{upstream}", tracked, scan, prompts),
             fetch=lambda: try_git(repo_root, "fetch", "--quiet", "--prune", "--", remote, extra=prompts),
             follow=lambda: catch_up(repo_root, tracked),
         )
@@ -146,10 +154,20 @@ def _request_sent(branch: str, main: str) -> PublicationProof:
     )
 
 
-def _push(repo_root: Path, remote: str, refspec: str, prompts: Mapping[str, str]) -> PushResult:
-    """Push, with the output of the clone's own hook in the result; ssh may ask the person at the terminal."""
+def _push(
+    repo_root: Path, remote: str, refspec: str, tracked: str, scan: ScanCommits, prompts: Mapping[str, str]
+) -> PushResult:
+    """Scan and push, with the output of the clone's hooks in the result; ssh may prompt at the terminal.
+
+    The scan is not left to the pre-push hook, because git's settings decide whether that hook runs.
+    """
+    variables = {**prompts, **CARRIED}
+    if outgoing := outgoing_commits(repo_root, remote, tracked):
+        if not scan(outgoing):
+            return PushResult(False)
+        variables[_SCANNED] = outgoing.span
     done = push_with_options(
-        partial(try_git, repo_root, extra={**prompts, **CARRIED}),
+        partial(try_git, repo_root, extra=variables),
         ("--quiet", "--set-upstream", "--", remote, refspec),
     )
     return PushResult(
