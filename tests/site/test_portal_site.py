@@ -10,8 +10,8 @@ import pytest
 
 from generator._internal.messages import use_language
 from generator._internal.messages.languages import Language
-from generator._internal.site.mkdocs.manual import READING, reading_pages
-from generator._internal.site.portal.dictionary_pages import CADENCE_TITLES
+from generator._internal.site.mkdocs.manual import reading_pages
+from generator._internal.site.portal.dictionary_pages import CADENCE_TITLES, READING
 from generator._internal.site.portal.portal_site import portal_site
 from generator._internal.site.renderer import Renderer
 from tests.support.pages.drawing import page_at

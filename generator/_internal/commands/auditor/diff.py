@@ -16,6 +16,7 @@ from pathlib import Path
 
 import click
 
+from generator._internal.builder.config_cache import load_county
 from generator._internal.commands.auditor.git_diff_driver import print_rows, print_table_diff
 from generator._internal.commands.common_options import (
     effective_date,
@@ -25,7 +26,7 @@ from generator._internal.commands.common_options import (
     write_report,
 )
 from generator._internal.commands.terminal import say, warn
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.config.settings import load_settings
 from generator._internal.diff.compare_periods import compare_periods
 from generator._internal.diff.compare_snapshots import SnapshotDiff, compare_states
@@ -62,7 +63,6 @@ from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import read_log
-from generator._internal.records.find_files import walk_county
 from generator._internal.system.relative_paths import is_below
 
 _ONE_DAY = timedelta(days=1)
@@ -167,7 +167,7 @@ def diff(
 
 
 def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
-    config = load_config(root)
+    config, _county = load_county(root)
     as_of = effective_date(None, config.settings.as_of)
     span, rest = asked_span(names, as_of)
     below = [path for path in (asked_path(name, root) for name in rest) if path]
@@ -175,9 +175,9 @@ def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
 
 
 def _compare(root: Path, names: tuple[str, ...], periods: tuple[str, str] | None) -> SnapshotDiff:
-    config = load_config(root)
+    config, county = load_county(root)
     content = config.settings.content
-    villages = {village.folder: village.name for village in walk_county(config).villages}
+    villages = {village.folder: village.name for village in county.villages}
     with BlobReader(content) as reader:
         resolver = SnapshotResolver(config, reader)
         if periods is not None:

@@ -6,8 +6,9 @@ import difflib
 from collections.abc import Iterator
 from pathlib import Path
 
+from generator._internal.builder.config_cache import load_county
 from generator._internal.commands.terminal import say, write
-from generator._internal.config.county_config import CountyConfig, load_config
+from generator._internal.config.county_config import CountyConfig
 from generator._internal.diff.compare_snapshots import FileChangeKind, FileDiff, redacted
 from generator._internal.diff.diff_text import file_heading, file_lines
 from generator._internal.diff.file_diff import compare_versions, wrong_total
@@ -15,7 +16,6 @@ from generator._internal.diff.text_table import CompareProblem, parse_text_table
 from generator._internal.formats.cells.text_file import TextProblem, detect_and_decode
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _, in_user_language
-from generator._internal.records.find_files import walk_county
 from generator._internal.records.record_path import parse_record_path
 
 _DEV_NULL = Path("/dev/null")
@@ -31,7 +31,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
         return
     old = _content(arguments[1])
     new = _content(arguments[4])
-    config = load_config(root)
+    config, county = load_county(root)
     path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config).holding(new or old)
     changes = compare_versions(old, new, subject) or wrong_total(old, new, subject)
@@ -42,7 +42,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
         if new is None
         else FileChangeKind.CHANGED
     )
-    villages = {village.folder: village.name for village in walk_county(config).villages}
+    villages = {village.folder: village.name for village in county.villages}
     title = (villages.get(subject.village, "") + " " + subject.title).strip()
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
     file = FileDiff(subject, title, kind, redacted(changes), former)

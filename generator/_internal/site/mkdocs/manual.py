@@ -20,6 +20,7 @@ from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.mkdocs.theme_folder import published_name, words_file
 from generator._internal.site.mkdocs.theme_template import TONGUES
 from generator._internal.site.portal.desk_tutorial_page import how_pictures
+from generator._internal.site.portal.dictionary_pages import READING
 
 FOLDER = MANUAL_FOLDER
 # The chapters by their folder, in the order of the menu and of the index's headings.
@@ -86,8 +87,6 @@ CHAPTERS = ("index", "index.en", *(name for names in SECTIONS.values() for name 
 _MERGED = {"installing": "operators"}
 _ENGLISH = Edition("en", "English")
 _STYLE = "assets/manual.css"
-# The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
-READING = "dictionary/how-to-read/"
 _GENERATED = re.compile(
     r"^<!-- generated: ([a-z.-]+) -->$(?:(?:(?!<!-- generated: ).)*?^<!-- /generated -->$)?",
     re.MULTILINE | re.DOTALL,

@@ -19,6 +19,8 @@ from generator._internal.site.portal.required_disclosures_page import codes_link
 from generator._internal.site.renderer import Renderer
 
 DICTIONARY = "dictionary/"
+# The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
+READING = f"{DICTIONARY}how-to-read/"
 KIND_TITLES = {"village": N_("村"), "community": N_("社区"), "township": N_("乡镇"), "county": N_("县")}
 CADENCE_TITLES = dict(
     zip(
