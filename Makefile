@@ -77,9 +77,10 @@ lock: ## write requirements/*.lock anew; UPGRADE=1 takes newer versions
 	@sh scripts/setup.sh system
 	@sh scripts/lock.sh
 
-catalogue: ## write the catalogue anew
+catalogue: ## regenerate the message catalogues and the schemas' digests
 	@sh scripts/setup.sh test
 	$(python) -m tests.catalogue
+	$(python) -m tests.shipped_schemas
 
 docs: ## write the generated parts of docs/ anew
 	@sh scripts/setup.sh test

@@ -51,6 +51,22 @@ def test_a_commit_prints_the_staged_figures_and_not_those_on_disk(county: NewCou
     assert f"{LINE}（结余是算出来的，请和存折对一下）\n" in county.attempt("commit", "-m", "交表").stderr
 
 
+def test_a_crash_in_the_check_is_reported_and_does_not_stop_the_commit(county: NewCounty, monkeypatch):
+    county.git("add", county.write(AUGUST, LEDGER))
+    monkeypatch.setattr("generator._internal.reports.staged_check.check_staged", lambda *given: 1 / 0)
+
+    assert "ZeroDivisionError" in county.run("privacy", "scan", "--staged", "--then-check", code=0)
+
+
+def test_a_broken_schema_is_reported_and_does_not_stop_the_commit(county: NewCounty):
+    county.git("add", county.write("schemas/finance.yaml", "fields: 3\n"))
+
+    report = county.run("privacy", "scan", "--staged", "--then-check", code=0)
+
+    assert "schemas/finance.yaml" in report
+    assert "Traceback" not in report
+
+
 def test_check_and_publishing_print_the_same_line_whatever_the_file_is_called(county: NewCounty):
     path = county.write(f"{VILLAGE}/finance/2026年8月收支.csv", LEDGER + CLOSING)
     county.commit()

@@ -16,7 +16,8 @@ import pytest
 from generator._internal.formats.text_piece import Extracted, Limits
 from generator._internal.privacy.extractors import extract
 from generator._internal.privacy.extractors.extract import extract_text
-from generator._internal.privacy.scan.scan_folder import Tally, scan_entries, scan_output, scan_path
+from generator._internal.privacy.scan.scan_folder import scan_entries, scan_output, scan_path
+from generator._internal.privacy.scan.tally import Tally
 from tests.support.privacy import files
 from tests.support.privacy.generators import citizen, landline, mobile
 from tests.support.sample import ROOT, copy_sample

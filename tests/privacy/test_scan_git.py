@@ -9,8 +9,9 @@ from random import Random
 import pytest
 
 from generator._internal.model.finding import SetupError
-from generator._internal.privacy.scan.scan_folder import Tally
-from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
+from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+from generator._internal.privacy.scan.scan_message import scan_message
+from generator._internal.privacy.scan.tally import Tally
 from tests.support.git.plain_repository import Repository
 from tests.support.privacy.generators import citizen, mobile
 

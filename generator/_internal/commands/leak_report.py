@@ -2,6 +2,8 @@
 
 A leak is personal data where it must not be. The allowlist ("allowances") holds the leaks that a county
 accepts. A purge is an earlier rewrite of the git history that removed a leak.
+
+Each scanner is imported where it is used, because a git hook needs only one of them.
 """
 
 from __future__ import annotations
@@ -32,7 +34,7 @@ from generator._internal.messages.findings.privacy_findings import (
 from generator._internal.model.finding import Finding, Place, SetupError
 from generator._internal.privacy.allowlist import Allowlist, load_allowances
 from generator._internal.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
-from generator._internal.privacy.scan.scan_folder import Tally, scan_path
+from generator._internal.privacy.scan.tally import Tally
 
 
 def find_leaks(
@@ -48,7 +50,8 @@ def find_leaks(
     """Return the leaks that the county has not allowed, and how much was read; see ``cunwu privacy scan``."""
     folder = path if path.is_dir() else path.parent
     county = county_around(folder.resolve())
-    if county is not None:
+    # The settings name the models that read pictures, and a message has no pictures.
+    if county is not None and message is None:
         with suppress(SetupError):  # a county that cannot be built is scanned all the same
             use_models(load_settings(county).ocr_models)
     allowlist = load_allowances(county or folder.resolve())
@@ -56,6 +59,8 @@ def find_leaks(
     if history or staged or pushed is not None or message is not None:
         base, leaks = _git_leaks(folder, history, pushed, message, tally)
     else:
+        from generator._internal.privacy.scan.scan_folder import scan_path
+
         base = folder.resolve()
         leaks = scan_path(path, exclude=exclude, tally=tally, progress=show_pictures_read)
     if county is None and (history or pushed is not None):
@@ -86,13 +91,16 @@ def _git_leaks(
     folder: Path, history: bool, pushed: str | None, message: Path | None, tally: Tally
 ) -> tuple[Path, Iterable[Leak]]:
     from generator._internal.git.queries import find_top
-    from generator._internal.privacy.scan.scan_git import scan_history, scan_message, scan_range, scan_staged
 
     top_folder = find_top(folder)
     if top_folder is None:
         raise click.UsageError(_("{path} 不在 git 仓库里").format(path=folder))
     if message is not None:
+        from generator._internal.privacy.scan.scan_message import scan_message
+
         return top_folder, scan_message(message.read_text(encoding="utf-8", errors="replace"), tally=tally)
+    from generator._internal.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+
     if history:
         return top_folder, scan_history(top_folder, tally=tally)
     if pushed is not None:

@@ -208,7 +208,7 @@ def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> L
     The reason for a purge of lists of persons is left out if it contains personal data. ``entry`` is returned
     unchanged if the purge's record cannot be read.
     """
-    from generator._internal.privacy.scan.scan_git import scan_message
+    from generator._internal.privacy.scan.scan_message import scan_message
 
     try:
         record = read_purge_record(note.path)

@@ -163,3 +163,8 @@ def read_lock(root: Path) -> EngineLock:
 def sha256(content: bytes) -> str:
     """Return the SHA-256 of ``content`` in hexadecimal."""
     return hashlib.sha256(content).hexdigest()
+
+
+def unpinned() -> str:
+    """Return the advice for when the digest of the engine's wheel is unknown."""
+    return _("ci/engine.txt 里没有程序的校验值，流水线会停下：运行 cunwu upgrade --carry --apply，再提交")

@@ -9,7 +9,7 @@ from generator._internal.git.init_repository import commit_new_files
 from generator._internal.git.run_git import run_git
 from generator._internal.messages import _
 from generator._internal.model.finding import HaltError
-from generator._internal.privacy.scan.scan_git import scan_message
+from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.publish.log_file import push_lines, require_own_commits, skip_mark
 from generator._internal.system.atomic_write import write_atomic
 

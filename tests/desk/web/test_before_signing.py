@@ -16,7 +16,7 @@ from generator._internal.desk.web.views.diff_view import table_changes
 from generator._internal.messages import WORDING
 from generator._internal.model.finding import Finding, Place
 from generator._internal.model.period import Period
-from generator._internal.privacy.scan.scan_git import scan_message
+from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.records.find_files import walk_county
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import PASSWORD, Desk

@@ -9,7 +9,8 @@ from random import Random
 import pytest
 from PIL import ImageDraw
 
-from generator._internal.privacy.scan.scan_folder import Tally, scan_path
+from generator._internal.privacy.scan.scan_folder import scan_path
+from generator._internal.privacy.scan.tally import Tally
 from tests.support.cli import cunwu, started
 from tests.support.counties import county_at
 from tests.support.ocr.photographs import jpeg, photographed, printed, receipt

@@ -200,7 +200,7 @@ def _target(config: CountyConfig, village: Village | None, item: str, period: st
 
 def _erase(config: CountyConfig, digest: str, reason: str) -> None:
     """Delete a receipt here, and list it as erased, so that no other store keeps it or sends it again."""
-    from generator._internal.privacy.scan.scan_git import scan_message
+    from generator._internal.privacy.scan.scan_message import scan_message
 
     if any(leak.is_error for leak in scan_message(reason)):
         raise click.UsageError(_("--reason 里有个人信息；公开日志改不了，请换个说法"))

@@ -98,7 +98,8 @@ def check(
     if staged and (paths or fixes or validates or span is not None):
         raise click.UsageError(_("--staged 不能和路径、--fix、--frictionless、--range 一起写"))
     if staged:
-        _report_staged(root, as_of, form, output, shows_all=shows_all)
+        has_errors = report_staged(root, as_of=as_of, form=form, output=output, shows_all=shows_all)
+        raise SystemExit(1 if has_errors else 0)
     if span is not None and fixes:
         raise click.UsageError(_("--fix 不能和 --range 一起写"))
     if span is not None:
@@ -211,11 +212,20 @@ def _reader_of_files(paths: Iterable[str], config: CountyConfig) -> ReadRecords 
     return Readings(files, config).of_village
 
 
-def _report_staged(
-    root: Path, as_of: date | None, form: str, output: Path | None, *, shows_all: bool
-) -> NoReturn:
-    """Report the readings and errors of the staged records and exit, with code 1 if there are errors."""
-    errors, readings, sources = _check_staged(root, as_of)
+def report_staged(
+    root: Path,
+    *,
+    as_of: date | None = None,
+    form: str = "text",
+    output: Path | None = None,
+    shows_all: bool = False,
+    is_scanned: bool = False,
+) -> bool:
+    """Report the readings and errors of the staged records, and return whether there are errors.
+
+    Readings quote the records, so they need a clean privacy scan; with ``is_scanned`` the caller has run it.
+    """
+    errors, readings, sources = _check_staged(root, as_of, is_scanned=is_scanned)
     count = sum(finding.is_error for finding in errors)
     summary = ngettext("记录有 {count} 处错误。不影响提交，请改好后再提交一次", count).format(count=count)
     parts: Iterable[str] = ()
@@ -224,7 +234,7 @@ def _report_staged(
     if form == "text":
         parts = chain((f"{line}\n" for line in readings), parts)
     write_report_parts(parts, output)
-    raise SystemExit(1 if errors else 0)
+    return bool(errors)
 
 
 def _report_range(
@@ -295,7 +305,9 @@ def _brought(
     return found + unenforced, review
 
 
-def _check_staged(root: Path, as_of: date | None) -> tuple[list[Finding], list[str], SourceLines | None]:
+def _check_staged(
+    root: Path, as_of: date | None, *, is_scanned: bool
+) -> tuple[list[Finding], list[str], SourceLines | None]:
     """Return the next commit's errors, readings and source lines; of many villages, only the first few."""
     from generator._internal.git.run_git import run_git, try_git
 
@@ -307,13 +319,17 @@ def _check_staged(root: Path, as_of: date | None) -> tuple[list[Finding], list[s
     if found is None or not found.is_relative_to(top):
         return [], [], None
     from generator._internal.builder.config_cache import load_county
-    from generator._internal.reports.source_lines import SourceLines
-    from generator._internal.reports.staged_check import check_staged, passes_privacy_scan
 
     config, county = load_county(found)
     folders = {f for path in paths for f in path.parents}
     day = effective_date(as_of, config.settings.check_as_of)
     villages = [one for one in county.villages if config.settings.content / one.folder in folders]
+    if not villages and not county.findings:
+        return [], [], None
+    # The checks are slow to import, and a commit of the log or the settings does not need them.
+    from generator._internal.reports.source_lines import SourceLines
+    from generator._internal.reports.staged_check import check_staged, passes_privacy_scan
+
     if len(villages) > _STAGED_VILLAGES:
         warn(_("只查前 {count} 个村，其余的请运行 cunwu check").format(count=_STAGED_VILLAGES))
 
@@ -321,8 +337,7 @@ def _check_staged(root: Path, as_of: date | None) -> tuple[list[Finding], list[s
         return try_git(top, "cat-file", "blob", f":{path.relative_to(top).as_posix()}", in_hook=True).stdout
 
     staged = check_staged(top, paths, config, county, villages[:_STAGED_VILLAGES], day)
-    # The hook has scanned already, but this command can also be run by hand.
-    is_clean = bool(villages) and passes_privacy_scan(top, config, day)
+    is_clean = bool(villages) and (is_scanned or passes_privacy_scan(top, config, day))
     readings = _staged_readings(paths, staged.villages, config) if is_clean else []
     return list(map(masked, staged.errors)), readings, SourceLines(config, read_staged)
 

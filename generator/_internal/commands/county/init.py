@@ -13,7 +13,6 @@ import click
 
 from generator._internal.commands.common_options import DateParam
 from generator._internal.commands.county.new_village import villages_option
-from generator._internal.commands.county.upgrade import unpinned
 from generator._internal.commands.terminal import say, warn
 from generator._internal.config.county_config import load_config
 from generator._internal.config.engine_version import engine_version
@@ -37,7 +36,7 @@ from generator._internal.scaffold.create_repository import (
     create_sample_repository,
     require_empty,
 )
-from generator._internal.scaffold.engine_lock import git_requirement, is_pinned, requirement_for
+from generator._internal.scaffold.engine_lock import git_requirement, is_pinned, requirement_for, unpinned
 from generator._internal.scaffold.engine_wheel import wheel_to_carry
 from generator._internal.scaffold.init_answers import (
     AnswerError,

@@ -21,7 +21,7 @@ from generator._internal.messages import N_, _, ngettext
 from generator._internal.model.finding import SetupError
 from generator._internal.reports.finding_json import masked
 from generator._internal.reports.finding_text import line_with_file
-from generator._internal.scaffold.engine_lock import is_pinned
+from generator._internal.scaffold.engine_lock import is_pinned, unpinned
 from generator._internal.scaffold.upgrade_files import (
     FileAction,
     Upgrade,
@@ -181,11 +181,6 @@ def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
             "有 {count} 个文件写着算得出的结余、合计。现在什么也没有改；加上 --apply 才改", len(shortened)
         )
     say(message.format(count=len(shortened)))
-
-
-def unpinned() -> str:
-    """Return the advice for when the digest of the engine's wheel is unknown."""
-    return _("ci/engine.txt 里没有程序的校验值，流水线会停下：运行 cunwu upgrade --carry --apply，再提交")
 
 
 def _lines(plan: Upgrade, *, shows_diff: bool) -> Iterator[str]:

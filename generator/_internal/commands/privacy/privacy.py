@@ -9,9 +9,11 @@ import click
 
 from generator._internal.commands.click_messages import translated_command
 from generator._internal.commands.leak_report import find_leaks, print_leaks
-from generator._internal.commands.terminal import say
+from generator._internal.commands.terminal import say, warn
 from generator._internal.messages import N_, _
 from generator._internal.privacy.leaks import has_errors
+from generator._internal.system.crash import print_crash
+from generator._internal.system.disk_errors import problem_text
 
 
 class _PrivacyGroup(click.Group):
@@ -56,6 +58,8 @@ def privacy() -> None:
 @click.option("--exclude", multiple=True, metavar="NAME", help=N_("不查叫这个名字的文件夹，可写多次"))
 # For ``deploy``, whose build leaves oversized files out. The hooks refuse them.
 @click.option("--before-build", is_flag=True, hidden=True)
+# For the pre-commit hook: after a clean scan, do what ``check --staged`` does, in the same process.
+@click.option("--then-check", is_flag=True, hidden=True)
 def scan(
     path: Path,
     history: bool,
@@ -65,6 +69,7 @@ def scan(
     form: str,
     exclude: tuple[str, ...],
     before_build: bool,
+    then_check: bool = False,
 ) -> None:
     """Print the leaks and exit 1 when any of them is an error."""
     if sum((history, pushed is not None, staged, message is not None)) > 1:
@@ -84,3 +89,18 @@ def scan(
         print_leaks(reported, tally)
     if has_errors(reported):
         raise SystemExit(1)
+    if staged and then_check:
+        _check_scanned_records(path.resolve())
+
+
+def _check_scanned_records(root: Path) -> None:
+    """Report on the staged records; neither their errors nor a failure of the check stops the commit."""
+    try:
+        from generator._internal.commands.county.check import report_staged
+
+        report_staged(root, is_scanned=True)
+    except Exception as error:
+        if problem := problem_text(error):
+            warn(problem)
+        else:
+            print_crash()

@@ -34,7 +34,7 @@ from generator._internal.messages.findings.privacy_findings import KINDS
 from generator._internal.messages.findings.record_findings import RENEW_COMMITMENT
 from generator._internal.privacy.scan.embedded_texts import embedded_texts
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
-from generator._internal.privacy.scan.scan_git import scan_message
+from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.records.stored_files import PARTIES_SUFFIX
 from generator._internal.server.erasure.purge_lists import county_beside, holds_lists, purge_signer
 from generator._internal.server.erasure.purge_proof import confirm_purge, inspect_records

@@ -25,7 +25,7 @@ from generator._internal.privacy.extractors.extract import read_file
 from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.listed_names import names_listed
-from generator._internal.privacy.scan.scan_git import scan_message
+from generator._internal.privacy.scan.scan_message import scan_message
 from generator._internal.privacy.scan.stored_names import new_against_file
 from generator._internal.records.find_files import office_phones
 from generator._internal.records.party_file import read_party_lines

@@ -27,6 +27,7 @@ from generator._internal.model.finding import Severity
 from generator._internal.privacy.detectors.detect_personal_data import MaskStyles, detect, detect_row
 from generator._internal.privacy.detectors.person_names import is_person
 from generator._internal.privacy.leaks import UNREADABLE, Leak, Match
+from generator._internal.privacy.scan.shipped_schemas import is_shipped_schema
 from generator._internal.privacy.scan.stored_names import IsNew, never_new
 
 # Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
@@ -114,7 +115,7 @@ class LeakScanner:
         """Return what ``scan`` does, without reading clean ``content`` twice: every build asks again."""
         key = (self._offices, hashlib.sha256(content).digest())
         before = (self.unseen, self._masked)
-        if key in _clean_schemas:
+        if key in _clean_schemas or is_shipped_schema(file, content):
             return []
         leaks = self.scan(file, lifted, is_content=is_content)
         if not leaks and (self.unseen, self._masked) == before:

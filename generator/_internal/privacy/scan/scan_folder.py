@@ -7,7 +7,7 @@ import posixpath
 import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import lru_cache, partial
 from io import FileIO
@@ -39,9 +39,11 @@ from generator._internal.privacy.detectors.detect_personal_data import office_li
 from generator._internal.privacy.detectors.prefilter import may_match
 from generator._internal.privacy.extractors.clean_text_cache import CleanTextCache
 from generator._internal.privacy.extractors.extract import may_hold_personal_data, read_file
-from generator._internal.privacy.leaks import UNREADABLE, Leak
+from generator._internal.privacy.leaks import Leak
 from generator._internal.privacy.scan.leak_scanner import LeakScanner
 from generator._internal.privacy.scan.misplaced_lists import SETTINGS, PublicFolders, is_setup
+from generator._internal.privacy.scan.shipped_schemas import is_schema_path
+from generator._internal.privacy.scan.tally import Tally
 from generator._internal.records.find_files import FolderEntries, VillageFiles, sorted_entries
 from generator._internal.records.source_file import SourceFile
 
@@ -68,20 +70,6 @@ class CountyContext:
     def holds(self, file: str) -> bool:
         """Return whether a file is one of the county's records."""
         return any(file.startswith(root) for root in self.roots)
-
-
-@dataclass(slots=True)
-class Tally:
-    """Counts of ``files`` read, ``unchecked`` (partly unreadable) files, ``unseen`` pictures."""
-
-    files: int = 0
-    unchecked: int = 0
-    unseen: int = 0
-
-    def count(self, leaks: Sequence[Leak]) -> None:
-        """Count one file with what was found in it."""
-        self.files += 1
-        self.unchecked += any(leak.kind == UNREADABLE for leak in leaks)
 
 
 @frozen
@@ -286,12 +274,7 @@ def _read(path: str, limits: Limits) -> bytes | None:
 
 
 def _is_schema(entry: _Entry) -> bool:
-    path = entry.display_path
-    return (
-        not entry.problem
-        and path.startswith(("schemas/", "site_config/profiles/"))
-        and path.endswith(".yaml")
-    )
+    return not entry.problem and is_schema_path(entry.display_path)
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:

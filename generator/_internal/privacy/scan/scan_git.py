@@ -41,15 +41,16 @@ from generator._internal.privacy.scan.misplaced_lists import SCHEMAS, SETTINGS, 
 from generator._internal.privacy.scan.scan_folder import (
     NAMES,
     CountyContext,
-    Tally,
     read_county_context,
 )
+from generator._internal.privacy.scan.scan_message import COMMIT_MESSAGE
+from generator._internal.privacy.scan.shipped_schemas import is_shipped_schema
 from generator._internal.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
+from generator._internal.privacy.scan.tally import Tally
 
 _SHORT_HASH = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
 _FEW_FILES = 50
-_MESSAGE = "commit-message"
 _REF = "ref-name"
 _EVERYTHING = ("--all",)
 # Whether a commit is being pushed or made now, and is not yet stored history; "" is the one about to be made.
@@ -90,7 +91,7 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     yield from _scan_files(
         _Additions(root, changes), scanner, CountyContext(frozenset(), roots), tally or Tally()
     )
-    yield from _scan_messages(list_messages(root, _EVERYTHING), scanner, "commit", _MESSAGE)
+    yield from _scan_messages(list_messages(root, _EVERYTHING), scanner, "commit", COMMIT_MESSAGE)
     yield from _scan_messages(list_refs(root), scanner, "ref", _REF)
 
 
@@ -165,7 +166,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
         scanner = LeakScanner(context.offices)
         yield from _scan_files(additions, scanner, context, counts)
-        yield from _scan_messages(additions.messages, scanner, "commit", _MESSAGE, additions.is_coming)
+        yield from _scan_messages(additions.messages, scanner, "commit", COMMIT_MESSAGE, additions.is_coming)
 
     yield from _misplaced_lists(additions.root, additions.changes, commit)
     if len(additions.changes) <= _FEW_FILES:
@@ -194,14 +195,6 @@ def _misplaced_lists(root: Path, changes: Sequence[AddedBlob], commit: str) -> I
                 name = LeakScanner().shown(printable(change.path))
                 row = folders.row_of_name(change.path, reader.read(change.blob) or b"")
                 yield Leak(name, kind, Severity.ERROR, row, where=_location("commit", change.commit))
-
-
-def scan_message(text: str, *, tally: Tally | None = None) -> list[Leak]:
-    """Return the leaks in the message of a commit that is about to be made."""
-    leaks = LeakScanner().scan("", lines_of(text, _MESSAGE), is_content=False, is_new=always_new)
-    if tally is not None:
-        tally.count(leaks)
-    return leaks
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:
@@ -282,6 +275,8 @@ def _scan_files(
             leaks = [scanner.refuse_unopened(name, location)]
         elif additions.is_staged and context.holds(name) and has_too_many_rows(name, content):
             leaks = [scanner.refuse_long_table(name)]
+        elif is_shipped_schema(name, content):
+            leaks = []
         else:
             scanned = additions.scanned_logs.get(change.path, b"")
             extracted = read_file(name, _blank_scanned_lines(content, scanned), limits)

@@ -8,7 +8,6 @@ from pathlib import Path
 
 from generator._internal.formats.text_piece import Piece, Row
 from generator._internal.privacy.detectors.named_facts import hits_beside, named_hits
-from generator._internal.privacy.extractors.extract import read_file
 
 # Whether the text of a cell, a value or a line is not stored yet.
 IsNew = Callable[[str], bool]
@@ -40,6 +39,9 @@ def new_against_file(path: Path) -> IsNew:
 
 
 def _texts_with_sensitive_names(name: str, content: bytes) -> Iterator[str]:
+    # The scan of a commit message imports this module, and reads no file.
+    from generator._internal.privacy.extractors.extract import read_file
+
     for extracted in read_file(name, content):
         if isinstance(extracted, Row):
             cells = [(piece.column or "", piece.text) for piece in extracted.pieces]
