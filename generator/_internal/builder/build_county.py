@@ -128,7 +128,9 @@ def run_build(
         try:
             return run_steps()
         except DamagedCacheError as error:
-            # A newly created cache failed too, so report a problem with the folder or disk.
+            # A newly created cache failed too, so the cause is either the disk or a bug.
+            if not error.is_disk_fault:
+                raise
             with build_disk_errors(str(paths.cache)):
                 raise OSError(0, str(error)) from error
 

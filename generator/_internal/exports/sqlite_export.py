@@ -6,8 +6,9 @@ computed column in 分 beside it, which is exact and can be added up. The Englis
 
 from __future__ import annotations
 
-import errno
 import sqlite3
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -15,6 +16,7 @@ from pathlib import Path
 from generator._internal.exports.english_views import quoted, view_statements
 from generator._internal.exports.export_tables import INTEGER, NUMBER, Cell, ExportColumn, ExportTable, Row
 from generator._internal.formats.cells.amounts import MOST_DECIMALS
+from generator._internal.system.disk_errors import raise_if_database_is_full
 
 NAME = "county.sqlite"
 _BATCH = 500
@@ -69,21 +71,27 @@ class SqliteWriter:
         """Vacuum into the final file, so that its bytes do not depend on the order of writing."""
         for name in self._inserts:
             self._flush(name)
-        for statement in view_statements(self._tables):
-            self._database.execute(statement)
-        self._database.execute("COMMIT")
-        try:
+        with self._writing():
+            for statement in view_statements(self._tables):
+                self._database.execute(statement)
+            self._database.execute("COMMIT")
             self._database.execute("VACUUM INTO ?", (str(self._target),))
-        except sqlite3.OperationalError as error:
-            if error.sqlite_errorcode != sqlite3.SQLITE_FULL:
-                raise
-            raise OSError(errno.ENOSPC, str(error), str(self._target)) from None
         self._database.close()
         self._temp_path.unlink()
 
     def _flush(self, name: str) -> None:
-        self._database.executemany(self._inserts[name], self._pending[name])
+        with self._writing():
+            self._database.executemany(self._inserts[name], self._pending[name])
         self._pending[name].clear()
+
+    @contextmanager
+    def _writing(self) -> Iterator[None]:
+        """Report a full disk as an OSError. Any other failure of SQLite is a bug, and passes unchanged."""
+        try:
+            yield
+        except sqlite3.OperationalError as error:
+            raise_if_database_is_full(error, self._target)
+            raise
 
 
 def _is_money(column: ExportColumn) -> bool:

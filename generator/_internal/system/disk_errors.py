@@ -22,6 +22,7 @@ _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 _TEMPORARY_NAME = r"(?<=/)\.([^/]+)\.[0-9]+$"
 # How git and SQLite say it.
 _FULL_WORDS = re.compile("No space left on device|Disk quota exceeded|disk is full")
+_SQLITE_FULL = ("SQLITE_FULL", "SQLITE_IOERR_WRITE")
 _RESERVE = 4 * 1024 * 1024
 
 
@@ -35,6 +36,12 @@ def is_disk_full(error: BaseException, *folders: Path) -> bool:
     """Return whether ``error`` comes of a full disk; not every program says so, so ``folders`` are asked."""
     is_said = (isinstance(error, OSError) and error.errno in _FULL) or _FULL_WORDS.search(str(error))
     return bool(is_said) or any(map(_lacks_room, folders))
+
+
+def raise_if_database_is_full(error: Exception, path: Path) -> None:
+    """Raise the OSError of a full disk if that is why SQLite could not write ``path``."""
+    if getattr(error, "sqlite_errorname", "") in _SQLITE_FULL:
+        raise OSError(errno.ENOSPC, str(error), str(path)) from error
 
 
 def _lacks_room(folder: Path) -> bool:
