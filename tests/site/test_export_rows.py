@@ -78,3 +78,13 @@ def test_each_part_of_a_document_is_a_table_of_its_own(county: SmallCounty):
     assert tables["election", ""].name == "election"
     assert tables["election", "投票"].name == "election_1"
     assert tables["election", "投票"].title == "换届选举 投票情况"
+
+
+def test_a_custom_item_gets_a_table_name_that_is_neither_taken_nor_reserved(county: SmallCounty):
+    for name in ("election_1", "sqlite_trees"):
+        county.write(f"schemas/{name}.yaml", f"title: {name}\nfields:\n- {{name: 棵数, type: integer}}\n")
+
+    names = [table.name for table in item_tables(county.book().config.catalogue).values()]
+
+    assert len(set(names)) == len(names)
+    assert "item_sqlite_trees" in names

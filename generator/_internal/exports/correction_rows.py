@@ -131,12 +131,13 @@ def _version_rows(
     corrections = [correction for correction, _listed in history]
     subject = corrections[-1].subject
     lives = follow_rows(corrections)
-    lines = _current_lines(lives, resource) if resource else {}
+    places = _current_places(lives, resource) if resource else {}
     origin = _origin(corrections[0])
     for number, life in enumerate(lives, 1):
         if table := tables.get((subject.name, life.part)):
-            row = (f"{origin}.{number}", table.name, *period_and_slug(subject.stem), lines.get(life))
-            yield from ((*row, *cells) for cells in _versions(life, history, table))
+            line, position = places.get(life, (None, None))
+            row = (f"{origin}.{number}", table.name, *period_and_slug(subject.stem), line)
+            yield from ((*row, *cells, position) for cells in _versions(life, history, table))
 
 
 def _origin(oldest: Correction) -> str:
@@ -147,10 +148,10 @@ def _origin(oldest: Correction) -> str:
     return f"{name}#{entry}"
 
 
-def _current_lines(lives: Sequence[RowLife], resource: Resource) -> dict[RowLife, int]:
-    """Return the number that each row which is still published has in the export."""
+def _current_places(lives: Sequence[RowLife], resource: Resource) -> dict[RowLife, tuple[int, int]]:
+    """Return the line and the position that each row which is still published has in the export."""
     return {
-        life: index + 1 if resource.item.is_document else table.lines[index]
+        life: (index + 1 if resource.item.is_document else table.lines[index], index + 1)
         for part, table in {"": resource.table, **resource.parts}.items()
         for index, life in current_rows(lives, table, part).items()
     }

@@ -10,6 +10,7 @@ from generator._internal.exports.export_tables import (
     LEDGER,
     LIST_TOTALS,
     NUMBER,
+    POSITION,
     ROW_KINDS,
     ROW_VERSIONS,
     SUBSIDIES,
@@ -56,7 +57,7 @@ _VIEWS = (
     ),
 )
 _PLACE = {"village": "村标识", "village_name": "村名", "period": "期间", "slug": "分表", "line": "行号"}
-_SAME_ROW = "(x.village, x.period, x.slug, x.line) = (t.村标识, t.期间, t.分表, t.行号)"
+_SAME_ROW = f"(x.village, x.period, x.slug, x.position) = (t.村标识, t.期间, t.分表, t.{POSITION.name})"
 # The table names in these statements are constants, or are quoted.
 _SUBSIDY_LISTS = f"""
 SELECT village, period, slug, title, recipients, CAST(amount AS NUMERIC) AS amount FROM {LIST_TOTALS}
@@ -78,7 +79,7 @@ def quoted(name: str) -> str:
 
 def view_statements(tables: Sequence[ExportTable]) -> Iterator[str]:
     """Yield the statements that create the views over ``tables``, and the index that the views need."""
-    yield f'CREATE INDEX "current rows" ON {ROW_VERSIONS} (village, source, period, slug, line)'
+    yield f'CREATE INDEX "current rows" ON {ROW_VERSIONS} (village, source, period, slug, position)'
     by_part = {(table.item, table.part): table for table in tables}
     queries = {view.name: _query(view, by_part.get((view.item, view.part))) for view in _VIEWS}
     queries |= {"subsidy_lists": _SUBSIDY_LISTS, "changes": _CHANGES}

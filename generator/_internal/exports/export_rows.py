@@ -103,7 +103,7 @@ def _period(village_data: VillageData, resource: Resource) -> Row:
 
 
 def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator[Row]:
-    """Yield line and cells of each row, in the order of the table's columns; ``numbered`` from 1."""
+    """Yield the line, cells and position of each row. If ``numbered``, the position serves as the line."""
     columns = columns_by_field(table)
     names = [(name, column.kind) for name, column in columns.items()]
     cells = [rows.written_words(name) if name in rows.values else [None] * len(rows) for name, _kind in names]
@@ -112,6 +112,7 @@ def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator
         yield (
             line,
             *(_cell(column[index], kind) for column, (_name, kind) in zip(cells, names, strict=True)),
+            index + 1,
         )
 
 

@@ -78,6 +78,9 @@ _OF_RECORD = (
     ExportColumn("分表", note=N_("同一期间有几张表时，文件名里 -- 后面的代号")),
     ExportColumn("行号", INTEGER, note=N_("在文件里的第几行；文档写第几条")),
 )
+# A line number cannot be the key: one line of a file may give several rows, and a computed total has no line
+# of its own.
+POSITION = ExportColumn("表内次序", INTEGER, note=N_("是这张表的第几条；文件的一行可以有几条"))
 
 
 def fixed_tables() -> tuple[ExportTable, ...]:
@@ -175,11 +178,13 @@ def _tables_behind_views() -> tuple[ExportTable, ...]:
         *map(ExportColumn, ("change", "field", "value")),
         ExportColumn("is_numeric", INTEGER),
         ExportColumn("correction", INTEGER),
+        ExportColumn("position", INTEGER),
     )
     kinds = (
         *map(ExportColumn, (*record, "source")),
         ExportColumn("line", INTEGER),
         *map(ExportColumn, ("kind", "standard_category")),
+        ExportColumn("position", INTEGER),
     )
     totals = (
         *map(ExportColumn, (*record, "title")),
@@ -188,7 +193,7 @@ def _tables_behind_views() -> tuple[ExportTable, ...]:
     )
     return (
         ExportTable(ROW_VERSIONS, _("更正过的行的各个版本"), versions, ("village", "number"), to_village),
-        ExportTable(ROW_KINDS, _("可以相加的行"), kinds, (*record, "source", "line"), to_village),
+        ExportTable(ROW_KINDS, _("可以相加的行"), kinds, (*record, "source", "position"), to_village),
         ExportTable(LIST_TOTALS, _("补贴名单的合计"), totals, record, to_village),
     )
 
@@ -212,13 +217,23 @@ def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
     for name, versions in catalogue.versions.items():
         if any(item.is_private for item in versions):
             continue
-        table_name = f"{name}_item" if name in taken else name
+        table_name = _free_name(name, taken)
         newest_first = versions[::-1]
         for number, part in enumerate(("", *_parts_of(newest_first))):
             schemas = [item.parts.get(part) if part else item.schema for item in newest_first]
             table = _table(newest_first[0], part, [schema for schema in schemas if schema is not None])
-            tables[name, part] = replace(table, name=f"{table_name}_{number}" if part else table_name)
+            own_name = _free_name(f"{table_name}_{number}", taken) if part else table_name
+            taken.add(own_name)
+            tables[name, part] = replace(table, name=own_name)
     return tables
+
+
+def _free_name(name: str, taken: set[str]) -> str:
+    if name.startswith("sqlite_"):  # SQLite reserves these names.
+        name = f"item_{name}"
+    while name in taken:
+        name += "_item"
+    return name
 
 
 def _parts_of(versions: Sequence[DisclosureItem]) -> Iterable[str]:
@@ -239,8 +254,8 @@ def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> E
     return ExportTable(
         item.name,
         f"{item.title} {schemas[0].title or part}".strip() if part else item.title,
-        (*_OF_RECORD, *columns.values()),
-        (_SLUG, "期间", "分表", "行号"),
+        (*_OF_RECORD, *columns.values(), POSITION),
+        (_SLUG, "期间", "分表", POSITION.name),
         _TO_VILLAGE,
         item=item.name,
         part=part,
@@ -259,9 +274,11 @@ def _column(field: Field) -> ExportColumn:
 
 def export_column_name(name: str) -> str:
     """Return a record column's name in the export, with a suffix if the name is taken."""
-    return f"{name}{_CLASH_SUFFIX}" if name in {column.name for column in _OF_RECORD} else name
+    taken = {column.name for column in (*_OF_RECORD, POSITION)}
+    return f"{name}{_CLASH_SUFFIX}" if name in taken else name
 
 
 def columns_by_field(table: ExportTable) -> Mapping[str, ExportColumn]:
     """Return the columns of a record's table that come from its schema, by their name there."""
-    return {column.name.removesuffix(_CLASH_SUFFIX): column for column in table.columns[len(_OF_RECORD) :]}
+    own = table.columns[len(_OF_RECORD) : -1]
+    return {column.name.removesuffix(_CLASH_SUFFIX): column for column in own}

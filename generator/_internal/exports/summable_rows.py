@@ -23,7 +23,7 @@ def summable_rows(resource: Resource) -> Iterator[tuple[str, Row]]:
         yield LIST_TOTALS, (*place, resource.title, commitment.rows, amount)
     elif item.name in (LEDGER, SUBSIDIES) and not item.is_private:
         for index, kind, category in _entries(resource):
-            yield ROW_KINDS, (*place, item.name, resource.table.lines[index], kind, category)
+            yield ROW_KINDS, (*place, item.name, resource.table.lines[index], kind, category, index + 1)
 
 
 def _entries(resource: Resource) -> Iterator[tuple[int, str, str | None]]:
