@@ -121,6 +121,19 @@ def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout
         assert audit.get("/").text.encode() not in tree(checkout / "site").values()
 
 
+def test_verify_needs_no_log_for_the_demo_s_own_site_only(checkout: Path, replayed: Path):
+    changed(checkout, "site_config/county.yaml", ("# languages:", "#"))
+    subprocess.run(MAKE, cwd=checkout, capture_output=True, check=True)
+
+    for root in (".", "build/demo"):
+        done = cunwu("verify", "site", "--root", root, cwd=checkout)
+        assert done.returncode == 0, done.stdout
+        assert "没有公开日志可以核对" in done.stdout
+    assert "[log-missing]" in cunwu("verify", checkout / "site", cwd=replayed).stdout
+    (checkout / "site/qingshi/index.html").write_text("changed")
+    assert cunwu("verify", "site", cwd=checkout).returncode == 1
+
+
 def test_a_clone_s_edits_show_on_the_next_run_and_are_never_committed_there(checkout: Path):
     def make() -> subprocess.CompletedProcess[str]:
         return subprocess.run(MAKE, cwd=checkout, capture_output=True, text=True, check=False)

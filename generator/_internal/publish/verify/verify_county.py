@@ -12,12 +12,14 @@ from generator._internal.config.translations import language_of_page
 from generator._internal.git.file_hashes import CommittedVersions
 from generator._internal.git.git_log import is_shallow
 from generator._internal.git.purge.purge_record import ALLOWED
+from generator._internal.git.queries import read_head_state
 from generator._internal.git.run_git import has_git
 from generator._internal.messages import _, ngettext
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.log_signatures import NAME as SIGNATURES
 from generator._internal.model.long_log_lines import read_long_line
+from generator._internal.model.manifest import Manifest
 from generator._internal.model.publication_log import NAME as LOG
 from generator._internal.model.publication_log import LogEntry, LogKind, read_log
 from generator._internal.publish.http_client import is_web_address
@@ -114,7 +116,10 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
         findings += _check_commitments(root, read, names, entries, notes, skipped)
     manifest = manifest_of_site(read) if site else None
     manifest_metadata = manifest.facts if manifest is not None else None
-    findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
+    if log is None and is_county and manifest is not None and _is_unpublished_demo(root, manifest):
+        skipped.append(_("演示网站没有发布过，所以没有公开日志可以核对"))
+    else:
+        findings += verify_log(log, manifest.root if manifest is not None else None, facts=manifest_metadata)
     if log is not None:
         notes.append(_log_note(entries, options))
     if site:
@@ -148,6 +153,22 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
             ).format(count=unread)
         )
     return Verification(findings, notes, skipped)
+
+
+def _is_unpublished_demo(root: Path, manifest: Manifest) -> bool:
+    """Return whether the site was built from the demo county at ``root``, which has never published.
+
+    A site's own claim to be a demo is not enough, because a real site could then drop its log.
+    """
+    settings = load_settings(root)
+    if not settings.is_demo or (root / LOG).exists():
+        return False
+    built = manifest_of_site(reader_of(root / "site"))
+    if built is not None:
+        return built.root == manifest.root
+    # `make` replays the demo's history in one folder, and builds its site in another.
+    state = read_head_state(settings.content)
+    return state is not None and state.head == manifest.facts.get("commit")
 
 
 def _open_site(
