@@ -135,6 +135,11 @@ def village_digest(
             for sha256 in digests_in(content):
                 receipts[sha256] = stat = receipt_stat(store, sha256)
                 digest.update(stat.encode())
+    for file in listing.strays:
+        # Pages say whether a stray file holds money that is not counted.
+        content = b"" if Path(file.path).is_symlink() else file.read()
+        digest.update(ascii(file.display_path).encode())
+        digest.update(hashlib.sha256(content).digest() if isinstance(content, bytes) else b"")
     digest.update(repr(listing.findings).encode())
     return VillageDigest(digest.hexdigest(), receipts, records_digest(public) if is_all_read else "")
 

@@ -218,6 +218,13 @@ class WordLine(NamedTuple):
     standard: str
 
 
+class SkippedTable(NamedTuple):
+    """A table of money that did not become a record. ``period`` is None if the file does not reveal one."""
+
+    item: str
+    period: Period | None
+
+
 @frozen
 class Package:
     """All resources and publications of one village, read and checked."""
@@ -238,6 +245,7 @@ class Package:
     # The resources whose very bytes have been on the site.
     shown: Container[Resource] = field(default=(), repr=False, compare=False)
     words: tuple[WordLine, ...] = ()
+    skipped: tuple[SkippedTable, ...] = ()
 
     def of_item(self, item: str) -> list[Resource]:
         """Return the item's resources, oldest first."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import field, replace
 from functools import partial
 from pathlib import Path
@@ -76,6 +77,8 @@ class VillageFiles:
     invoices: tuple[SourceFile, ...] = ()
     links: SourceFile | None = None
     words: SourceFile | None = None
+    # The public files in places where no record is read. Their ``item`` is "" outside an item's folder.
+    strays: tuple[SourceFile, ...] = ()
 
     @property
     def all_files(self) -> list[SourceFile]:
@@ -260,7 +263,36 @@ def list_files(village: Village, config: CountyConfig) -> VillageFiles:
         invoices=invoices,
         links=by_name.get(LINKS),
         words=by_name.get(WORDS),
+        strays=tuple(_stray_files(village, config, findings, folders)) if findings else (),
     )
+
+
+def _stray_files(
+    village: Village, config: CountyConfig, findings: list[Finding], folders: FolderEntries
+) -> Iterator[SourceFile]:
+    """Yield the public files and symlinks that ``findings`` reject, and those in the rejected folders."""
+    base = config.settings.content / village.folder
+    rejected = {finding.place.file for finding in findings}
+    paths = (Path(entry.path) for entries in folders.values() for entry in entries)
+    for path in paths:
+        if not path.is_relative_to(base) or config.display_path(path) not in rejected:
+            continue
+        top = path.relative_to(base).parts[0]
+        item = top if top in config.catalogue.versions else ""
+        for file in _files_at(path):
+            yield SourceFile(str(file), config.display_path(file), item, file.name, is_private=False)
+
+
+def _files_at(path: Path) -> Iterator[Path]:
+    """Yield ``path`` itself, or the visible files below it. A symlink is yielded and never followed."""
+    pending = [path]
+    while pending:
+        path = pending.pop()
+        with suppress(OSError):
+            if path.is_symlink() or path.is_file():
+                yield path
+            else:
+                pending += (Path(one.path) for one in sorted_entries(path) if not one.name.startswith("."))
 
 
 def _village_entries(

@@ -17,7 +17,14 @@ from generator._internal.model.item import DisclosureItem
 from generator._internal.model.list_commitment import ListCommitment
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.publication_log import NAME as LOG
-from generator._internal.model.resource import Package, PartyFile, Publication, Resource, WordLine
+from generator._internal.model.resource import (
+    Package,
+    PartyFile,
+    Publication,
+    Resource,
+    SkippedTable,
+    WordLine,
+)
 from generator._internal.model.table import Table
 from generator._internal.model.village import Village
 from generator._internal.records.commitment_file import read_commitment, read_salt
@@ -118,7 +125,17 @@ class PackageReader:
             links,
             self._shown,
             words,
+            self._skipped(listing, resources) if findings and self._reads_tables else (),
         )
+
+    def _skipped(self, listing: VillageFiles, resources: Sequence[Resource]) -> tuple[SkippedTable, ...]:
+        # Imported late, because most villages have no skipped file.
+        from generator._internal.records.skipped_tables import skipped_tables
+
+        read = {resource.path for resource in resources}
+        files = (*listing.files, *listing.strays)
+        unread = [file for file in files if not file.is_private and file.display_path not in read]
+        return tuple(skipped_tables(unread, resources, self._config, lambda item: self._readers_of(item)[0]))
 
     def _supporting_content(self, file: SourceFile, findings: list[Finding]) -> bytes:
         content, errors = read_or_published(file, self._config.root)

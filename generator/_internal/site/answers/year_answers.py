@@ -22,6 +22,7 @@ from generator._internal.site.answers.ledger_wording import (
     yuan,
 )
 from generator._internal.site.answers.remarks.caveats import can_compare, entities_of, is_complete, remarks_on
+from generator._internal.site.answers.remarks.uncounted_tables import uncounted_remark
 from generator._internal.site.answers.time_spans import (
     STATEMENTS,
     bill_url,
@@ -65,11 +66,13 @@ def year_remarks(
 ) -> list[str]:
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
     # Missing months come last: the span of time shows them too.
-    doubts = (*unfinished_gaps(village_data, counted), *remarks_on(village_data, counted, is_year=True))
+    doubts = remarks_on(village_data, counted, is_year=True, first=unfinished_gaps(village_data, counted))
     stated, _held = ledgers_of_year(village_data, STATEMENTS, counted[-1].period.end.year)
     summed = (one.period for one in stated if village_data.is_whole(one))
     gaps = list(year_gaps(village_data, counted, held, summed))
-    return [*gaps[: bool(held)], *doubts, *gaps[bool(held) :]]
+    if held:
+        return [uncounted_remark(village_data, counted, held), *doubts, *gaps[1:]]
+    return [*doubts, *gaps]
 
 
 def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator[Answer]:

@@ -12,6 +12,7 @@ from generator._internal.model.list_commitment import totals_of
 from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back
 from generator._internal.reports.village_summaries import HouseholdFigure, VillageSummary
+from generator._internal.site.answers.remarks.uncounted_tables import skipped_remark
 from generator._internal.site.ledger_summary import LedgerSummary, sum_periods
 from generator._internal.site.money_sums import MoneySums
 from generator._internal.site.village_data import VillageData
@@ -109,6 +110,8 @@ def _quarterly_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
     }
     complete = [(one, group) for one, group in quarters if one not in held and _is_complete(one, group)]
     for quarter, group in complete[-MAX_PERIODS:]:
+        if skipped_remark(village_data, [summary.resource for summary in group]):
+            continue
         # Neutral sums may include loans, so they cannot be compared with what other villages earned.
         if MoneySums(group).is_neutral:
             continue

@@ -5,7 +5,7 @@ With a caveat an answer compares nothing. If rows may be missing, it denies noth
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
 from itertools import islice
 from typing import NamedTuple
@@ -17,7 +17,9 @@ from generator._internal.model.period import Period
 from generator._internal.model.resource import Resource, only_held_back, publishable
 from generator._internal.site.answers.remarks.left_out_accounts import not_carried_remarks
 from generator._internal.site.answers.remarks.repeats import GROUP_ENTITY, restate_each_other
+from generator._internal.site.answers.remarks.uncounted_tables import uncounted_remark
 from generator._internal.site.answers.time_spans import files_by_period, files_of, months_of, months_text
+from generator._internal.site.parts.number_text import join_sentences
 from generator._internal.site.village_data import VillageData
 
 _TOTAL = N_("表里有一行像是合计，可能算重了。")
@@ -38,28 +40,38 @@ _MOST_ACCOUNTS = 6
 
 
 class _Caveat(NamedTuple):
-    """A remark; ``period`` is None if it names its table itself."""
+    """A remark on the tables of one period."""
 
-    period: Period | None
+    period: Period
     text: str
     may_hide_rows: bool
 
 
 def remarks_on(
-    village_data: VillageData, resources: Sequence[Resource], *, is_year: bool = False
+    village_data: VillageData,
+    resources: Sequence[Resource],
+    *,
+    is_year: bool = False,
+    first: Iterable[str] = (),
 ) -> list[str]:
-    """Return the remarks on tables of one item; a year's have months."""
+    """Return the remarks on tables of one item; a year's have months. ``first`` go before the others.
+
+    An answer has room for one remark, so the first one also names every table that is not counted.
+    """
     periods: dict[str, set[Period]] = {}
     for period, text, _may_hide_rows in _caveats(village_data, resources):
-        periods.setdefault(text, set()).update([period] if period else [])
-    remarks = [
-        _("{row}：{request}").format(row=_named(own), request=text) if own and is_year else text
+        periods.setdefault(text, set()).add(period)
+    remarks = list(first)
+    remarks += [
+        _("{row}：{request}").format(row=_named(own), request=text) if is_year else text
         for text, own in periods.items()
     ]
     # A document says whose it is in its span, as does one of several files.
     tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
     if entities_of([file for one in tables for file in files_of(village_data, one)]) == {GROUP_ENTITY}:
         remarks.append(_("这里只有小组的记录，没有村一级的。"))
+    if uncounted := uncounted_remark(village_data, resources):
+        return [join_sentences(uncounted, *remarks[:1]), *remarks[1:]]
     return remarks
 
 
@@ -67,7 +79,9 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
     """Return whether no row is known to be missing from the periods of ``resources``."""
     paths = {resource.path for resource in resources}
     has_all = all(file.path in paths for one in resources for file in files_of(village_data, one))
-    return has_all and not any(caveat.may_hide_rows for caveat in _caveats(village_data, resources))
+    if not has_all or uncounted_remark(village_data, resources):
+        return False
+    return not any(caveat.may_hide_rows for caveat in _caveats(village_data, resources))
 
 
 def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequence[Resource]) -> bool:
@@ -104,9 +118,8 @@ def _caveats(village_data: VillageData, resources: Sequence[Resource]) -> Iterat
 def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
     period = resource.period
     files = files_of(village_data, resource)
-    held = only_held_back(files)
-    caveats = [_Caveat(None, _("{title}待更正，未计入。").format(title=one.title), True) for one in held]
-    if not held:
+    caveats: list[_Caveat] = []
+    if not only_held_back(files):
         lacks = [_Caveat(period, text, True) for text in not_carried_remarks(village_data, files)]
         caveats += lacks or _lacking(village_data, files)
     if len(files) > 1 and resource.item.is_ledger and restate_each_other(publishable(files)):

@@ -1,0 +1,72 @@
+"""Says which tables a total does not count, because they are held back or their files were skipped."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from generator._internal.messages import _
+from generator._internal.model.resource import Resource, SkippedTable, only_held_back, publishable
+from generator._internal.site.answers.time_spans import files_of, previous
+from generator._internal.site.parts.number_text import join_sentences
+from generator._internal.site.village_data import VillageData
+
+
+def uncounted_remark(
+    village_data: VillageData, counted: Sequence[Resource], also_held: Sequence[Resource] = ()
+) -> str:
+    """Return one remark on all tables that the figures of ``counted`` leave out; "" if there is none.
+
+    ``also_held`` are held-back tables of further periods that the total would otherwise cover.
+    """
+    held = list(also_held)
+    for resource in counted:
+        if resource.position or resource.findings:
+            held += only_held_back(files_of(village_data, resource))
+    skipped = skipped_remark(village_data, counted)
+    if not held:
+        return skipped
+    titles = _("、").join(dict.fromkeys(one.title for one in held))
+    return join_sentences(_("{title}待更正，未计入。").format(title=titles), skipped)
+
+
+def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> str:
+    """Return the part of ``uncounted_remark`` on skipped files, for a page that lists held-back tables."""
+    skipped = village_data.checked_village.package.skipped
+    if not skipped:
+        return ""
+    sources = _with_sources(village_data, counted)
+    periods = {one.period for one in sources if any(_shares_days(table, one) for table in skipped)}
+    if periods:
+        titles = _("、").join(period.title for period in sorted(periods))
+        return _("{period}还有别的表，未计入。").format(period=titles)
+    # A table of an unknown period is mentioned once, beside the newest figures.
+    undated = {table.item for table in skipped if table.period is None}
+    if any(one.item.name in undated and _is_newest(village_data, one) for one in counted):
+        return _("另有期间不明的表，未计入。")
+    return ""
+
+
+def _with_sources(village_data: VillageData, counted: Sequence[Resource]) -> list[Resource]:
+    """Return ``counted``, and the earlier tables from which their opening balances were computed."""
+    found: dict[str, Resource] = {}
+    pending = list(counted)
+    while pending:
+        resource = pending.pop()
+        if resource.continues and resource.path not in found:
+            pending += previous(village_data, resource)
+        found[resource.path] = resource
+    return list(found.values())
+
+
+def _shares_days(table: SkippedTable, resource: Resource) -> bool:
+    if table.item != resource.item.name or table.period is None:
+        return False
+    if resource.item.is_ledger or not resource.item.takes(table.period.kind):
+        return table.period.overlaps(resource.period)
+    # A year's statement repeats those of its quarters, and would never be added to them.
+    return table.period == resource.period
+
+
+def _is_newest(village_data: VillageData, resource: Resource) -> bool:
+    shown = publishable(village_data.items[resource.item.name])
+    return all(one.period.end <= resource.period.end for one in shown)
