@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
+from generator._internal.messages.translate import translated_as
 from generator._internal.model.item import TableSchema
 
 # A series identifies one account: it is a row's values in the ``by`` columns of a check.
@@ -25,7 +26,8 @@ def money_or_count(value: Decimal | int) -> str:
 
 def series_title(series: Series) -> str:
     """Return an account's name for display: the values that identify it, joined by spaces."""
-    return " ".join(str(part) for part in series if part is not None)
+    names = [str(part) for part in series if part is not None]
+    return translated_as(" ".join(names), join_texts(" ", map(translate_term, names)))
 
 
 def series_prefix(series: Series, schema: TableSchema, by: Sequence[str]) -> str:

@@ -80,6 +80,8 @@ def _digits(phone: str) -> str:
 
 # A tag of BCP 47: language, perhaps script, perhaps region. It becomes the folder of its pages.
 _LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
+# The languages into which the commands and the desk are translated.
+_STAFF_LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 _HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
 _CODE = re.compile(r"[0-9]{6}([0-9]{6})?", re.ASCII)
 # The most wanted items; they come first on the home page and within their category.
@@ -110,6 +112,7 @@ class Settings:
     ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
     ``ocr_models`` that of the models by which the text in pictures is read.
     ``languages`` are tags (BCP 47) of the languages of the pages, the main one first; none: Chinese alone.
+    ``language`` is the tag of the language that the county's staff read; "" if it is not set, for Chinese.
     ``requires_signatures`` means that every new line of the publication log must be signed,
     ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
     main branch must be signed off by a second person's key;
@@ -153,6 +156,7 @@ class Settings:
     requires_register: bool = True
     words: CountyWords = NO_WORDS
     size_limit_mb: int = 0
+    language: str = ""
 
     @property
     def is_public_only(self) -> bool:
@@ -220,6 +224,7 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         requires_register=is_required(section, "register", "required"),
         has_downloads=section.flag("downloads"),
         languages=_languages(section),
+        language=_language(section),
         doors=section.texts("doors") or DOORS,
         items=section.texts("items"),
         size_limit_mb=section.integer("size_limit_mb", 0),
@@ -252,6 +257,13 @@ def _require_plausible(section: Section, county: Section, settings: Settings) ->
             section.fail(
                 _("「{host}」不是主机名，只写 git.example.gov.cn 这样").format(host=host), "private_hosts"
             )
+
+
+def _language(section: Section) -> str:
+    code = section.text("language", "")
+    if code and code not in _STAFF_LANGUAGES:
+        section.fail(_("只能写 zh-Hans、zh-Hant 或 en"), "language")
+    return code
 
 
 def _languages(section: Section) -> tuple[str, ...]:

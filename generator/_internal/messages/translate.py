@@ -25,6 +25,8 @@ _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
 # One for all threads, unlike the current language.
 _user_language: Language | None = None
+# Takes the place of the user's language while a thread of the desk answers one of its many readers.
+_reader_language: ContextVar[Language | None] = ContextVar("reader_language")
 # The placeholders that hold a term of the schemas or the law. All others may hold a record's own words.
 _TERM_FACTS = frozenset({"term", "item", "unit", "basis", "round", "less", "more", "target", "what"})
 # Those that hold a column or a choice, which a file may have to spell in Chinese.
@@ -68,7 +70,7 @@ def translate_term(text: str, figure: str = "") -> str:
 
 def glossed(text: str) -> str:
     """Return a word of a file; in a report in the user's language, a term with its meaning: 现金 (Cash)."""
-    if _user_language is None or _language.get() is not _user_language:
+    if user_language() is None or _language.get() is not user_language():
         return text
     if isinstance(text, JoinedMessage):
         return _(text.mark).join(format(glossed(part)) for part in text.parts)
@@ -79,7 +81,8 @@ def glossed(text: str) -> str:
 def desk_term(name: str) -> str:
     """Return the name of a column as an accountant says it; files keep the schema's."""
     plain = {N_("主体"): N_("核算单位"), N_("公开主体"): N_("公开单位")}
-    return plain.get(term := translate_term(name), term)
+    term = translate_term(name)
+    return _(plain[term]) if term in plain else term
 
 
 def current_language() -> Language | None:
@@ -163,17 +166,40 @@ def user_reads(language: Language) -> Iterator[None]:
         _user_language = former
 
 
+@contextmanager
+def reader_reads(language: Language | None) -> Iterator[None]:
+    """Do what ``user_reads`` does, but for the calling thread alone. None is the source language."""
+    token = _reader_language.set(language and replace(language))
+    try:
+        with lazy_messages():
+            yield
+    finally:
+        _reader_language.reset(token)
+
+
+def user_language() -> Language | None:
+    """Return the language in which ``for_user`` words messages; None is the source language."""
+    return _reader_language.get(_user_language)
+
+
 def in_user_language() -> AbstractContextManager[None]:
     """Within the block, messages and f-strings are in the user's language: for laying out a report only."""
-    return nullcontext() if _user_language is None else use_language(_user_language)
+    language = user_language()
+    return nullcontext() if language is None else use_language(language)
 
 
 def for_user(text: str) -> str:
     """Return ``text`` as it is printed. Call it last, but before colouring, padding or quoting."""
-    if _user_language is None:
+    language = user_language()
+    if language is None:
         return text
-    with use_language(_user_language):
-        return str(_reworded(text, guesses_terms=False))
+    with use_language(language):
+        return in_current_language(text)
+
+
+def in_current_language(text: str) -> str:
+    """Return a lazy message in the current language, and any other text as it is."""
+    return text if _language.get() is None else str(_reworded(text, guesses_terms=False))
 
 
 class LazyText(str):
@@ -194,7 +220,7 @@ class LazyText(str):
         return self if (stripped := str.strip(self, chars)) == self else stripped
 
     def __format__(self, form: str) -> str:
-        return str.__format__(for_user(self) if _language.get() is _user_language else self, form)
+        return str.__format__(for_user(self) if _language.get() is user_language() else self, form)
 
 
 class LazyMessage(LazyText):
@@ -257,7 +283,13 @@ class JoinedMessage(LazyText):
 
     def __reduce__(self) -> tuple[object, ...]:
         """Keep the separator and the parts when pickled for another process."""
-        return JoinedMessage, (self.mark, self.parts, str(self))
+        return type(self), (self.mark, self.parts, str(self))
+
+
+class SubstitutedMessage(JoinedMessage):
+    """A source-language text whose translation is that of another message, its only part."""
+
+    __slots__ = ()
 
 
 class WordedError(Exception):
@@ -277,12 +309,19 @@ def join_texts(mark: str, parts: Iterable[str]) -> str:
     return _(mark).join(map(format, parts) if _language.get() else parts)
 
 
+def translated_as(text: str, other: str) -> str:
+    """Return ``text``, for which readers of other languages get ``other`` if that is a lazy message."""
+    return SubstitutedMessage("", [other], text) if isinstance(other, LazyText) else text
+
+
 def translate_again(fact: object) -> object:
     """Translate a text made under ``lazy_messages``, or a configured term, into the current language."""
     return _reworded(fact, guesses_terms=True)
 
 
 def _reworded(fact: object, *, guesses_terms: bool) -> object:
+    if isinstance(fact, SubstitutedMessage) and _language.get() is None:
+        fact = str(fact)
     if isinstance(fact, FormattedMessage):
         # A command is there to be copied.
         spelt = () if "--" in fact.message else _SPELT_FACTS

@@ -8,7 +8,7 @@ from dataclasses import field
 from enum import StrEnum
 
 from generator._internal.messages import WORDING, WordedError, _, translate_again
-from generator._internal.messages.translate import desk_term
+from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.frozen import frozen
 
 
@@ -78,9 +78,11 @@ class Finding:
         return self._in_desk_terms(self.message)
 
     def _in_desk_terms(self, text: str) -> str:
+        plain = text
         for names in (str(self.facts.get(fact, "")) for fact in ("column", "columns")):
-            text = text.replace(names, "、".join(map(desk_term, names.split("、"))))
-        return text
+            plain = plain.replace(names, "、".join(map(desk_term, names.split("、"))))
+        # Only Chinese has these terms, so a translation is made from the original text.
+        return translated_as(plain, text)
 
     @property
     def desk_hint(self) -> str:

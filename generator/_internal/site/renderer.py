@@ -17,7 +17,7 @@ import jinja2
 from markupsafe import Markup
 
 from generator._internal.messages import _, ngettext, translate_term
-from generator._internal.messages.translate import current_language
+from generator._internal.messages.translate import current_language, in_current_language
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.spoken_references import spoken_row
 from generator._internal.site.answers.named_persons import has_private_lines, names_somebody
@@ -96,6 +96,7 @@ class Renderer:
         self._environment.filters["day"] = day
         self._environment.filters["month"] = month_of
         self._environment.filters["said"] = translate_term
+        self._environment.filters["worded"] = in_current_language
         self._environment.filters["anchor"] = tel_link
         self._environment.filters["spoken"] = spoken_row
         self._environment.filters["whole"] = no_break

@@ -26,11 +26,12 @@ from generator._internal.audit.site.worklist_views import (
     RowView,
     StepView,
 )
-from generator._internal.messages.translate import N_, _, desk_term, ngettext
+from generator._internal.messages.translate import N_, _, desk_term, in_current_language, ngettext
 from generator._internal.model.flag import FlaggedRow, in_file_order
 from generator._internal.model.period import Period
 from generator._internal.records.receipt_store import look_up
 from generator._internal.site.parts.number_text import day, plain_amount
+from generator._internal.site.parts.roles import role_text
 
 STATE_LABELS = {
     FlagState.OPEN: N_("还没问"),
@@ -91,7 +92,7 @@ class QuestionViews:
             amount=plain_amount(flag.amount) if flag.amount else "",
             question=_(rule.question),
             rule=Link(_(rule.title), self._to.rule(flag.name)),
-            message=flag.message,
+            message=in_current_language(flag.message),
             innocent=_(rule.innocent),
             rows=links,
             state=status.state.value,
@@ -102,7 +103,7 @@ class QuestionViews:
             last=self._step(village.slug, status.steps[-1]) if is_replied else None,
             button=self._to.button(question),
             lead=next(filter(None, (row.lead for row in rows)), ""),
-            details=flag.details,
+            details=tuple(map(in_current_language, flag.details)),
         )
 
     def gaps(self, slug: str, most: int | None = None) -> GapsView:
@@ -117,7 +118,7 @@ class QuestionViews:
         store = file_store(self._worklist.villages[slug], self._worklist.private)
         stored = (look_up(store, sha256) for sha256 in step.files)
         files = [self._to.answer_file(slug, one) if one.is_sound else "" for one in stored]
-        return StepView(title, day(step.day), step.by, step.text, files)
+        return StepView(title, day(step.day), role_text(step.by), step.text, files)
 
     def rows(self, question: Question) -> list[FlaggedRow]:
         """Return a flag's rows, less those of villages that the reader may not see."""

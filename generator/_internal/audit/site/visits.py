@@ -9,6 +9,7 @@ from datetime import date, timedelta
 from generator._internal.audit.flags.flag_log import FlagState
 from generator._internal.audit.site.worklist import Question, Worklist
 from generator._internal.messages import _, ngettext
+from generator._internal.messages.translate import in_current_language
 from generator._internal.model.flag import short_digest
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
@@ -88,7 +89,9 @@ def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
     else:
         reason = ngettext("{matter}，问了 {days} 天没有答复。", days).format(matter=matter, days=days)
     return Visit(
-        question.village, reason + question.flag.caveat, _(worklist.rules[question.flag.name].look_at)
+        question.village,
+        reason + in_current_language(question.flag.caveat),
+        _(worklist.rules[question.flag.name].look_at),
     )
 
 
@@ -116,7 +119,7 @@ def _vanished(village: Village, count: int) -> Visit:
 def _answered(worklist: Worklist, question: Question) -> Visit:
     return Visit(
         question.village,
-        _("有答复，还没有核实。") + question.flag.caveat,
+        _("有答复，还没有核实。") + in_current_language(question.flag.caveat),
         _(worklist.rules[question.flag.name].look_at),
     )
 

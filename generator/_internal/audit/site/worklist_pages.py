@@ -26,6 +26,7 @@ from generator._internal.audit.site.worklist_views import (
     WorklistView,
 )
 from generator._internal.messages import _, ngettext
+from generator._internal.messages.translate import in_current_language
 from generator._internal.model.site import Page
 from generator._internal.model.village import Village
 from generator._internal.site.renderer import Renderer
@@ -256,17 +257,18 @@ class WorklistPages:
         own = self.by_village.get(village.slug, ())
         notes = worklist.not_compared.get(village.slug, ())
         examined = worklist.examined.get(village.slug)
+        notices = (
+            (*examined.log.problems, *examined.found.left_out, *examined.found.unfit) if examined else ()
+        )
         view = VillageView(
             _("{village}要问的事").format(village=village.name),
             [self._views.detail(question) for question in own],
-            notices=(*examined.log.problems, *examined.found.left_out, *examined.found.unfit)
-            if examined
-            else (),
+            notices=notices,
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
             spot_check=examined.found.spot_check if examined else None,
             not_compared=[
-                (sentence, _("、").join(_(worklist.rules[name].title) for name in names))
+                (in_current_language(sentence), _("、").join(_(worklist.rules[name].title) for name in names))
                 for sentence, names in ordered_notes(notes).items()
             ],
             gaps=self._views.gaps(village.slug) if village.slug in worklist.gaps else None,

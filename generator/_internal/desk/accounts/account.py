@@ -5,6 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 
 from generator._internal.messages import N_, _
+from generator._internal.messages.translate import WordedError
 from generator._internal.model.frozen import frozen
 
 
@@ -61,5 +62,5 @@ class Account:
         return self.role is AccountRole.ADMINISTRATOR
 
 
-class AccountError(Exception):
+class AccountError(WordedError):
     """A request about an account is refused; the message is meant for the user."""

@@ -26,6 +26,7 @@ from generator._internal.git.hooks.install_diff_driver import driver_commands
 from generator._internal.git.init_repository import commit_new_files, init_repository
 from generator._internal.git.run_git import git_output, git_text
 from generator._internal.messages import _
+from generator._internal.messages.languages import ENGLISH, SOURCE
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.programs.run_program import run_program
@@ -169,7 +170,7 @@ def _make_county(folder: Path, site_url: str) -> None:
     names = [name for name in files if name.startswith(_SAMPLE_LISTS)]
     lists = {f"content/{name.removeprefix(_SAMPLE_LISTS)}": files.pop(name) for name in names}
     places = {"site_url": site_url, "private_content": "../county-private/content"}
-    files[_SETTINGS] = with_values(files[_SETTINGS], places)
+    files[_SETTINGS] = with_values(files[_SETTINGS], {**places, "languages": [SOURCE, ENGLISH]})
     # The made-up receipts travel as real ones do.
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)

@@ -16,7 +16,7 @@ from generator._internal.git.remote.submission_refs import WAITING
 from generator._internal.git.repository import GitRefusedError, Repository
 from generator._internal.importer.import_row import rows_in, without_worked_out
 from generator._internal.importer.receipts.receipt_changes import key_of
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 
@@ -134,7 +134,7 @@ def _overwritten_rows(
             retyped.add((key, column))
             if is_last_word and cell != after[key][column]:
                 change = " → ".join(text or _("（空）") for text in (cell, after[key][column]))
-                yield f"{label} {translate_term(column)} {change}"
+                yield join_texts(" ", (label, translate_term(column), change))
 
 
 def wait_again(repository: Repository, records: Iterable[SubmissionRecord]) -> None:

@@ -15,7 +15,7 @@ from generator._internal.desk.submissions.contacts import contacts_in, is_contac
 from generator._internal.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator._internal.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import WORDING, _
+from generator._internal.messages import WORDING, _, join_texts
 from generator._internal.messages.findings.privacy_findings import describe_location
 from generator._internal.privacy.allowlist import load_allowances
 from generator._internal.privacy.detectors.detect_personal_data import detect, office_lines
@@ -147,10 +147,14 @@ def _leak_error(leaks: list[Leak]) -> GitRefusedError:
     if leak.line:
         where.append(_("第 {line} 行").format(line=leak.line))
     if leak.column:
-        where.append(f"「{leak.column}」")
+        where.append(_("「{column}」").format(column=leak.column))
     where.append(describe_location(leak.sheet, leak.where))
     found = (
-        _("没有提交，里面有不该公开的个人信息。") + f"{' '.join(filter(None, where))}：{_(wording.message)}。"
+        _("没有提交，里面有不该公开的个人信息。")
+        + join_texts(" ", filter(None, where))
+        + _("：")
+        + _(wording.message)
+        + _("。")
     )
     more = _("（还有 {count} 处）").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
     detail = found + _(wording.hint) + more if wording.at_desk else ""

@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from generator._internal.formats.csv_text import format_csv
+from generator._internal.messages import join_texts, translate_term
+from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.frozen import frozen
 from generator._internal.model.resource import RegisterKind
 
@@ -96,7 +98,7 @@ class SubmissionMessage:
     @property
     def titles(self) -> tuple[str, ...]:
         """Return the titles of the tables."""
-        return tuple(entry.title for entry in self.sheets)
+        return tuple(_translatable(entry.title) for entry in self.sheets)
 
     @property
     def paths(self) -> tuple[str, ...]:
@@ -108,6 +110,12 @@ class SubmissionMessage:
         """Return the reviewer's role and name, both "" where there is none."""
         role, _bracket, name = self.get(REVIEWED).rpartition("（")
         return (role, name.removesuffix("）")) if role else ("", "")
+
+
+def _translatable(title: str) -> str:
+    """Return a stored title, which names a village, an item and a period, as a lazy message."""
+    with lazy_messages():
+        return join_texts(" ", map(translate_term, title.split(" ")))
 
 
 def message_subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable
 
+from generator._internal.messages.translate import lazy_messages
+
 _POLL_SECONDS = 3.0
 _LONGEST_PAUSE = 30.0
 
@@ -32,7 +34,9 @@ class PublisherThread(threading.Thread):
         """Run rounds until stopped; each failure in a row doubles the pause."""
         pause = _POLL_SECONDS
         while not self._is_stopped:
-            has_more = self._run_round()
+            # Readers of every language see what a round reports.
+            with lazy_messages():
+                has_more = self._run_round()
             pause = min(2 * pause, _LONGEST_PAUSE) if has_more is None else _POLL_SECONDS
             if not has_more:
                 self._is_woken.wait(pause)

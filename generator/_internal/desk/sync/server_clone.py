@@ -27,13 +27,14 @@ from generator._internal.git.remote.submission_refs import BRANCH, DONE, WAITING
 from generator._internal.git.repository import Repository
 from generator._internal.git.run_git import git_output
 from generator._internal.messages import _
+from generator._internal.messages.translate import WordedError
 from generator._internal.model.frozen import frozen
 
 # The push lasts until the server has published, which for a whole county takes minutes.
 _PUSH_SECONDS = 3600.0
 
 
-class ServerError(Exception):
+class ServerError(WordedError):
     """The server could not be reached, or took nothing for a reason that may pass."""
 
 

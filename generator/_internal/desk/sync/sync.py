@@ -110,7 +110,7 @@ class Sync:
             self._note_publishing([*private_sync.server_output, *output])
         if refusal := self.unpublished():
             report.append(_("但是县里没有发布，网站保持原样。县里说：{reason}").format(reason=refusal))
-        return "；".join(report)
+        return _("；").join(report)
 
     def adopt(self, repository: Repository, remote: str) -> str:
         """Take over the submissions that were fetched from ``remote``, and return a message on them."""
@@ -222,12 +222,12 @@ class Sync:
             try:
                 count = self._remote_merge.take(record_root, theirs, is_trusted=False)
             except GitRefusedError as refusal:
-                raise GitRefusedError("；".join((*report, str(refusal)))) from None
+                raise GitRefusedError(_("；").join((*report, str(refusal)))) from None
             report.append(_("主线新增 {count} 次提交").format(count=count))
         self._delete_refs(
             repository, f"refs/remotes/{_BUNDLE_REMOTE}/", f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/"
         )
-        return "；".join(report)
+        return _("；").join(report)
 
     def _clones(self) -> list[ServerClone]:
         clones = []
@@ -296,7 +296,7 @@ class Sync:
         self._delete_merged(repository, waiting)
         if count or not is_trusted:
             report.insert(0, _("收到 {count} 份等待审核的提交").format(count=count))
-        return "；".join(report)
+        return _("；").join(report)
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
         """Delete the branches of submissions that are merged into the main branch."""

@@ -28,6 +28,7 @@ from generator._internal.desk.web.form_input import SIZE_LIMIT, BadFormError
 from generator._internal.desk.web.handouts.handout_routes import handouts
 from generator._internal.desk.web.packet.packet_routes import packet
 from generator._internal.desk.web.problem_page import problem_page
+from generator._internal.desk.web.reader_language import add_languages
 from generator._internal.desk.web.records.record_routes import records
 from generator._internal.desk.web.review.stored_requests import convert_stored_requests
 from generator._internal.desk.web.routes.account_routes import account
@@ -51,9 +52,10 @@ from generator._internal.desk.web.rows.contact_routes import contacts
 from generator._internal.desk.web.rows.row_routes import rows
 from generator._internal.desk.web.settings.settings_routes import settings
 from generator._internal.desk.web.stores.uploads import UploadNotFoundError
+from generator._internal.desk.web.template_wording import add_wording
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.desk.web.views.removal_notices import removals
-from generator._internal.messages.translate import _, desk_term, ngettext
+from generator._internal.messages.translate import _, lazy_messages
 from generator._internal.model.finding import SetupError
 from generator._internal.system.disk_errors import is_disk_full
 
@@ -62,7 +64,8 @@ BODY_LIMIT = 10 * SIZE_LIMIT
 
 def create_app(context: AppContext) -> Flask:
     """Return the application that answers for ``context``."""
-    convert_stored_requests(context.office, context.counties.last().config, context.clock())
+    with lazy_messages():
+        convert_stored_requests(context.office, context.counties.last().config, context.clock())
     app = Flask(__name__, static_folder="static", template_folder="templates")
     app.config.update(
         SECRET_KEY=_secret(context.home),
@@ -79,12 +82,9 @@ def create_app(context: AppContext) -> Flask:
     app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
     # For macros too, which see no context.
     app.jinja_env.globals["is_county_desk"] = context.county_desk is not None
-    app.jinja_env.filters["term"] = desk_term
-    app.jinja_env.add_extension("jinja2.ext.i18n")
-    app.jinja_env.install_gettext_callables(  # type: ignore[attr-defined]
-        _, lambda singular, _plural, count: ngettext(singular, count), newstyle=True
-    )
-    # First, and also for a purge that somebody pulled by hand.
+    add_wording(app.jinja_env)
+    add_languages(app)
+    # Before any page, and also for a purge that somebody pulled by hand.
     app.before_request(context.follow_erasures)
     if context.county_desk is None:
         app.before_request(_check_access)

@@ -12,6 +12,7 @@ from generator._internal.desk.submission_service import GitRefusedError
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.bank.waiting_statements import file_approved
 from generator._internal.messages import _
+from generator._internal.messages.translate import lazy_messages
 from generator._internal.model.finding import SetupError
 
 _SECONDS = 300
@@ -34,8 +35,9 @@ def start_clean_up(context: AppContext, seconds: float = _SECONDS) -> threading.
 
 def _clean_up(context: AppContext) -> None:
     try:
-        context.clean_up()
-        file_approved(context)
+        with lazy_messages():
+            context.clean_up()
+            file_approved(context)
     except (SetupError, GitRefusedError, OSError) as problem:
         print(problem, flush=True)
     except Exception:
@@ -69,7 +71,8 @@ def start_daily_warm_up(context: AppContext, seconds: float = _SECONDS) -> threa
 
 def _warm_up(context: AppContext) -> None:
     # The board meets the same problem, and reports it.
-    with suppress(SetupError, OSError):
+    # The caches serve readers of every language, so their messages are lazy.
+    with suppress(SetupError, OSError), lazy_messages():
         villages = context.whole_county().county.villages
         for village in villages:
             with _resting_afterwards():

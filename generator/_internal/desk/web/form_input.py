@@ -16,18 +16,21 @@ from generator._internal.desk.web.stores.uploads import TableHints
 from generator._internal.formats.cells.title_dates import find_dates, times_of
 from generator._internal.importer.recognise.identity.scheme_names import typed_slug
 from generator._internal.messages import _
+from generator._internal.messages.translate import WordedError, user_language
 from generator._internal.model.period import Period, read_stem
 
 SIZE_LIMIT = 32 * 1024 * 1024
 FILE_LIMIT = 60
 CELL_LIMIT = 2000
 TEXT_LIMIT = 200
+# A browser takes //host and /\host for another site.
+_OWN_PATH = re.compile(r"/(?!/)[\w\-./?=&%+]*")
 PASSPHRASE_LIMIT = LONGEST
 _NAME_LIMIT = 80
 _UNPRINTED = re.compile(r"[\x00-\x1f\x7f\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]")
 
 
-class BadFormError(Exception):
+class BadFormError(WordedError):
     """A form is invalid; the message says what to write instead."""
 
 
@@ -98,6 +101,8 @@ def parse_period(text: str) -> str:
 
 def spoken_period(text: str) -> str:
     """Return a period as a clerk says it, in the one language that ``parse_period`` reads."""
+    if user_language() is not None:
+        return text
     with suppress(ValueError, BadFormError):
         if parse_period(title := Period.parse(text).title) == text:
             return title
@@ -110,6 +115,11 @@ def _is_stem(text: str) -> bool:
     except ValueError:
         return False
     return True
+
+
+def local_target(address: str) -> str:
+    """Return ``address`` if it is a page of this desk, and otherwise the home page's."""
+    return address if _OWN_PATH.fullmatch(address) else "/"
 
 
 def signature_in(form: Mapping[str, str]) -> tuple[str, str]:

@@ -72,13 +72,10 @@ def public_files(
     """
     theme = page_renderer.config.theme
     search = linked_files(theme, page_renderer.config.extra["search"])
-    words = tuple(
-        _script_translations(page_renderer, language) for language in languages if language.code != SOURCE
-    )
-    language_styles = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
+    of_languages = language_files(page_renderer, languages)
     # Sending a picture takes a network anyway, so its scripts are kept from their first use.
     later = {published_name(theme, name) for name in PICTURE_SCRIPTS}
-    first = [file.path for file in (*assets, *words, *language_styles) if file.path not in later]
+    first = [file.path for file in (*assets, *of_languages) if file.path not in later]
     head = f"self.cunwuAssets = {json.dumps(first)};\n"
     if languages:
         folders = [edition.prefix for edition in editions_of(languages) if edition.prefix]
@@ -86,8 +83,7 @@ def public_files(
     worker = head.encode() + content_of(theme, "assets/worker.js")
     return (
         *search,
-        *words,
-        *language_styles,
+        *of_languages,
         *content_styles(),
         *linked_files(theme, [SHARE_PICTURE]),
         calculator_script(),
@@ -95,6 +91,16 @@ def public_files(
         household_styles(),
         File(WORKER, worker),
     )
+
+
+def language_files(page_renderer: PageRenderer, languages: Sequence[Language]) -> tuple[File, ...]:
+    """Return the scripts' translations, and the style sheet of a site that has ``languages``."""
+    theme = page_renderer.config.theme
+    words = tuple(
+        _script_translations(page_renderer, language) for language in languages if language.code != SOURCE
+    )
+    language_styles = linked_files(theme, [published_name(theme, TONGUES)] if languages else [])
+    return (*words, *language_styles)
 
 
 def _script_translations(page_renderer: PageRenderer, language: Language) -> File:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from flask import Blueprint, Response, abort, flash, redirect, render_template, request
+from flask import Blueprint, Response, abort, redirect, render_template, request
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.audit.bank.bank_change import (
@@ -29,6 +29,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.check_village import check_village
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.form_input import text_field, uploads_of
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
 from generator._internal.messages import N_, _

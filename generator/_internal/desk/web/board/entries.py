@@ -22,7 +22,9 @@ from generator._internal.desk.web.stores.uploads import KEPT_DAYS, Upload
 from generator._internal.desk.web.submitting.barred_months import why_barred
 from generator._internal.desk.web.submitting.same_day_events import content_of, is_draft_of, is_same_event
 from generator._internal.desk.web.views.submission_view import submission_slug
-from generator._internal.messages import N_, _
+from generator._internal.desk.web.views.ticked_reasons import translatable_reason
+from generator._internal.messages import N_, _, join_texts, translate_term
+from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem
@@ -31,6 +33,7 @@ from generator._internal.records.find_files import LEDGER
 from generator._internal.records.record_path import numbered_subject, stored_subject
 from generator._internal.records.stored_files import record_key
 from generator._internal.site.parts.number_text import month_day
+from generator._internal.site.parts.roles import role_text
 
 # What the board says of a request that waits, and of one that was returned.
 _REQUEST_TASKS = {
@@ -164,7 +167,7 @@ def _is_superseded(
 
 def _title(item: DisclosureItem, stem: str) -> str:
     period, slug = read_stem(stem)
-    return f"{period.title} {numbered_subject(item, slug)}"
+    return join_texts(" ", (period.title, translate_term(numbered_subject(item, slug))))
 
 
 def correction_button(label: str, village: Village, record: RecordStatus) -> Button:
@@ -306,13 +309,17 @@ class EntryMaker:
         period = read_stem(key[1])[0]
         day = record.last_day if record else min(period.end, self._today)
         is_late = record is not None and not record.name and self._days_late(record) > 0
-        note = " · ".join(filter(None, (entry.note, self._deadline(record) if record and is_late else "")))
+        note = join_texts(
+            " · ", filter(None, (entry.note, self._deadline(record) if record and is_late else ""))
+        )
         return replace(entry, title=_title(item, key[1]), item=item, period=period, day=day, note=note)
 
     def _draft(self, upload: Upload) -> Entry:
         url = f"/works/{upload.key}"
         name = self._draft_name(upload)
-        note = _("{name}：{problem}").format(name=name, problem=upload.found.problem or _("还没提交"))
+        # A draft stores only the Chinese text of its problem. Its own page has the translation.
+        problem = translated_as(upload.found.problem, _("还有地方要改"))
+        note = _("{name}：{problem}").format(name=name, problem=problem or _("还没提交"))
         button = Button(_("接着整理") if upload.document is None else _("接着写"), url)
         return Entry(
             _("{day}放进来的").format(day=month_day(upload.begun.date())),
@@ -345,7 +352,7 @@ class EntryMaker:
     def _waiting(
         self, submission: Submission, of_table: Sequence[Submission], village: Village | None
     ) -> Entry:
-        title = "、".join(submission.titles)
+        title = _("、").join(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
         if submission.answer:
             button = Button(_("去看看"), url) if self._approves else None
@@ -361,7 +368,7 @@ class EntryMaker:
                 note = _("一起交的表里有的变了或另交了，这一张也不再审核，还不算交了；请收回，再交一次")
             elif submission.replaced_by:
                 text = _("{role}另交了一份，换掉了这一份；这一份不再审核，请收回或退回")
-                note = text.format(role=submission.replaced_by)
+                note = text.format(role=role_text(submission.replaced_by))
             return Entry(title, State.STALE, Turn.CLERK, note, url, Button(_("去看看"), url) if url else None)
         if village and (problem := why_barred(self._context, submission, village)):
             return self._barred(submission, problem, url)
@@ -372,7 +379,7 @@ class EntryMaker:
         return Entry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
 
     def _barred(self, submission: Submission, problem: str, url: str) -> Entry:
-        entry = Entry("、".join(submission.titles), State.BARRED, Turn.CLERK, url=url)
+        entry = Entry(_("、").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
         if self._reads:
             note = _("交上去以后别的月份的账变了，这一份要改了再交：{problem}").format(problem=problem)
             entry = replace(entry, note=note)
@@ -396,12 +403,14 @@ class EntryMaker:
         account = self._context.account
         if account and account.role.label == submission.withdrawn_by:
             return
-        entry = Entry("、".join(submission.titles), State.RETURNED, Turn.CLERK)
+        entry = Entry(_("、").join(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
             text = (
                 _("{role}收回了：「{reason}」") if submission.withdrawn_by else _("退回的原因：「{reason}」")
             )
-            note = text.format(role=submission.withdrawn_by, reason=submission.answer)
+            note = text.format(
+                role=role_text(submission.withdrawn_by), reason=translatable_reason(submission.answer)
+            )
             button = Button(_("接着改"), f"/submissions/{name}/take-up", {}) if self._prepares else None
             entry = replace(entry, note=note, url=f"/done/{name}", button=button)
         yield entry
@@ -454,7 +463,7 @@ class EntryMaker:
             notes = [record.error] if self._reads else []
             if self._proof.is_kept_online(village, record):
                 notes.append(_("已经公开的那一份还在网上"))
-            return replace(entry, turn=Turn.CLERK, note=" · ".join(notes), button=button)
+            return replace(entry, turn=Turn.CLERK, note=join_texts(" · ", notes), button=button)
         if state is State.UNSENT:
             note = _("审核通过了，送出以后村民才看得到")
             return replace(entry, turn=Turn.CLERK, note=note, button=Button(_("去送出"), "/done#send"))
@@ -483,7 +492,9 @@ class EntryMaker:
             url = f"/review/{name}"
             if asked.is_open:
                 reminder = self._reminder(
-                    _("{title}，请您看一下：{link}"), f"{'、'.join(asked.titles)} {_(waits)}", url
+                    _("{title}，请您看一下：{link}"),
+                    join_texts(" ", (_("、").join(asked.titles), _(waits))),
+                    url,
                 )
                 button = Button(_("去签字"), url) if self._approves else None
                 return replace(entry, turn=Turn.SUPERVISOR, task=_(waits), button=button, reminder=reminder)

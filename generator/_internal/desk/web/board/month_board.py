@@ -26,7 +26,7 @@ from generator._internal.desk.web.board.states import PublicationProof, State
 from generator._internal.desk.web.county.account_faults import AccountFault, account_faults
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import CADENCES, DisclosureItem
 from generator._internal.model.period import Period
@@ -192,7 +192,7 @@ def _table(
     items, has_rest = _columns(of_month, snapshot)
     rows = [(_row(one.name, one.entries, month, items, has_rest, turns), one.entries) for one in by_village]
     rows.sort(key=lambda pair: _row_order(pair[0], turns))
-    return [*(item.title for item in items), *([_("其他")] if has_rest else [])], rows
+    return [*(translate_term(item.title) for item in items), *([_("其他")] if has_rest else [])], rows
 
 
 def _chosen_board_tab(requested: str | None, state: State | None, *, is_year_end: bool) -> BoardTab:
@@ -439,7 +439,7 @@ def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[Townsh
         for row in rows:
             entry = row.first
             if entry and entry.button and (entry.turn is Turn.SUPERVISOR or context.may(Action.PREPARE)):
-                subject = f"{row.name} {entry.title}" if entry.item else entry.title
+                subject = join_texts(" ", (row.name, entry.title)) if entry.item else entry.title
                 heading = _("{title}：{state}").format(title=subject, state=entry.task or entry.state.word)
                 return Banner(heading, entry.note, entry.button)
     if acts and (tab := next((tab for tab in tabs if tab.waiting), None)):
@@ -477,11 +477,11 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
         ]
         if lacking and village.kind not in _OFFICES and village.is_open_on(today):
             gaps.append(
-                _("{village}缺{people}").format(village=names[village.folder], people="、".join(lacking))
+                _("{village}缺{people}").format(village=names[village.folder], people=_("、").join(lacking))
             )
     if not gaps:
         return None
-    text = "；".join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else "。")
+    text = _("；").join(gaps[:_MOST_NAMED]) + ("……" if len(gaps) > _MOST_NAMED else _("。"))
     heading = _("{count} 个村的人还不齐").format(count=len(gaps))
     for account in accounts:
         fault = faults.get(account.number)

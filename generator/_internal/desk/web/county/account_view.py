@@ -10,7 +10,7 @@ from generator._internal.desk.accounts.database import EventKind
 from generator._internal.desk.web.county.account_faults import AccountFault
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts
 from generator._internal.model.frozen import frozen
 
 # The word, look and icon of each state.
@@ -62,6 +62,9 @@ def account_view(
 def event_lines(events: Iterable[AccountEvent]) -> list[tuple[str, str]]:
     """Return the time and the sentence of each event."""
     return [
-        (f"{event.moment:%Y-%m-%d %H:%M}", " ".join(filter(None, (event.actor, _(_EVENTS[event.kind])))))
+        (
+            f"{event.moment:%Y-%m-%d %H:%M}",
+            join_texts(" ", filter(None, (event.actor, _(_EVENTS[event.kind])))),
+        )
         for event in events
     ]

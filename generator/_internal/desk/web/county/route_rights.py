@@ -14,7 +14,14 @@ from generator._internal.desk.web.views.submission_view import submission_slug
 
 # Routes that answer without a session.
 OPEN_ROUTES = frozenset(
-    {"static", "account.sign_in_form", "account.enter", "account.invitation", "account.accept"}
+    {
+        "static",
+        "languages.choose",
+        "account.sign_in_form",
+        "account.enter",
+        "account.invitation",
+        "account.accept",
+    }
 )
 # A route that is not listed is refused to everybody, as are those of the desk of one PC: 送出, bundles and
 # the enrolment of reviewers.

@@ -56,7 +56,7 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
         return None
     titles = {name: schema.title for name, schema in item.parts.items()}
     lines_with_fields = [
-        (line, "、".join(desk_term(titles.get(field) or field) for field in line.fields))
+        (line, _("、").join(desk_term(titles.get(field) or field) for field in line.fields))
         for line in recognised.lines
     ]
     name = next(iter(upload.files))

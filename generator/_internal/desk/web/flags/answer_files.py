@@ -30,6 +30,6 @@ def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, 
         upload = UploadedFile(display_file_name(file.filename or ""), file.stream.read(FILE_LIMIT + 1), "")
         passed = guard.check(upload, covers=not ocr_problem())
         if error := next((one for one in passed.findings if one.is_error), None):
-            raise BadFormError(f"{error.place.file}：{error.message}。{error.desk_hint}")
+            raise BadFormError(error.place.file + _("：") + error.message + _("。") + error.desk_hint)
         found[passed.sha256] = passed.kind, passed.content
     return found

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
+from typing import ParamSpec
 
-from flask import Blueprint, Response, abort, current_app, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, abort, current_app, redirect, render_template, request, url_for
 from markupsafe import Markup
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -36,8 +37,10 @@ from generator._internal.desk.web.flags.village_questions import (
     may_name_others,
 )
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.views.choices import place_titles
-from generator._internal.messages import _
+from generator._internal.messages import _, use_language
+from generator._internal.messages.translate import user_language
 from generator._internal.model.flag import Flag, short_digest
 from generator._internal.model.receipt import SHA256, stored_name
 from generator._internal.model.site import Page
@@ -47,6 +50,7 @@ from generator._internal.site.renderer import TEMPLATES, Renderer
 flags = Blueprint("flags", __name__)
 _LONGEST = 1000
 _ASSET_TYPES = {STYLES: "text/css", SCRIPT: "text/javascript"}
+_Arguments = ParamSpec("_Arguments")
 # What the auditor or the township may do next, the usual step first.
 _NEXT_STEPS = {
     FlagState.OPEN: (StepKind.ASK, StepKind.ANSWER, StepKind.CLOSE),
@@ -80,6 +84,14 @@ def _pages(context: AppContext, worklist: Worklist, *, draws_lots: bool = False)
     return WorklistPages(worklist, DeskAddresses(may_close=context.may(Action.CLOSE)), _renderer(), place)
 
 
+def _drawn(
+    draw: Callable[_Arguments, Page], *arguments: _Arguments.args, **options: _Arguments.kwargs
+) -> Page:
+    """Return a page of the worklist in the reader's language. The cached flags must be fetched beforehand."""
+    with use_language(user_language()):
+        return draw(*arguments, **options)
+
+
 def _shown(page: Page, **form: object) -> str:
     content = Markup(page.content)  # noqa: S704 (rendered by templates that escape)
     return render_template("flags.html.j2", title=page.title, content=content, **form)
@@ -106,7 +118,8 @@ def show() -> str:
         _chosen("rule", worklist.rules),
         request.args.get("page", 1, int),
     )
-    return _shown(_pages(context, worklist, draws_lots=True).listing(selection))
+    pages = _pages(context, worklist, draws_lots=True)
+    return _shown(_drawn(pages.listing, selection))
 
 
 @flags.get("/flags/visits")
@@ -115,7 +128,8 @@ def visits() -> str:
     context = current_context()
     worklist = _worklist(context)
     township = _chosen("township", worklist.townships)
-    return _shown(_pages(context, worklist, draws_lots=True).visit_sheet(township))
+    pages = _pages(context, worklist, draws_lots=True)
+    return _shown(_drawn(pages.visit_sheet, township))
 
 
 @flags.get("/flags/rules")
@@ -123,14 +137,14 @@ def rules() -> str:
     """Return the page of one red flag, or the list of all."""
     context = current_context()
     worklist = _worklist(context)
-    return _shown(_pages(context, worklist).rule(_chosen("rule", worklist.rules)))
+    return _shown(_drawn(_pages(context, worklist).rule, _chosen("rule", worklist.rules)))
 
 
 @flags.get("/flags/coverage")
 def coverage() -> str:
     """Return what could not be compared."""
     context = current_context()
-    return _shown(_pages(context, _worklist(context)).coverage(request.args.get("page", 1, int)))
+    return _shown(_drawn(_pages(context, _worklist(context)).coverage, request.args.get("page", 1, int)))
 
 
 @flags.get("/flags/assets/<file>")
@@ -145,7 +159,7 @@ def of_village(village: str) -> str:
     """Return a village's flags with their rows."""
     context = current_context()
     chosen = village_named(context, village)
-    return _shown(_pages(context, _worklist(context, chosen)).village(chosen))
+    return _shown(_drawn(_pages(context, _worklist(context, chosen)).village, chosen))
 
 
 @flags.route("/flags/of/<village>/<flag>", methods=["GET", "POST"])
@@ -174,12 +188,12 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
     kinds: Sequence[StepKind]
     if question is not None:
-        page = pages.question(question)
+        page = _drawn(pages.question, question)
         kinds = _NEXT_STEPS[question.state]
         version = version_of(question)
         is_hidden = question.names_others
     elif gone is not None:
-        page = pages.gone(village, gone)
+        page = _drawn(pages.gone, village, gone)
         kinds = _NEXT_STEPS[gone.state]
         version = version_of(gone)
         is_hidden = may_name_others(gone, worklist.rules)
@@ -226,10 +240,10 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     if asked := next(
         (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
     ):
-        page = pages.question(asked, is_for_village=True)
+        page = _drawn(pages.question, asked, is_for_village=True)
         version = version_of(asked)
     elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
-        page = pages.gone(chosen, gone, is_for_village=True)
+        page = _drawn(pages.gone, chosen, gone, is_for_village=True)
         version = version_of(gone)
     else:
         return _no_longer_asked()

@@ -8,7 +8,7 @@ from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.board.states import SHAREABLE, PublicationProof
 from generator._internal.desk.web.stores.record_status import RecordStatus
 from generator._internal.diff.row_updates import is_kept_by_row
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period, read_stem
 from generator._internal.model.resource import RegisterKind, Resource
@@ -42,7 +42,9 @@ class Handout:
     def title(self) -> str:
         """Return the village, period and item."""
         period, slug = read_stem(self.record.stem)
-        title = f"{self.place} {period.title} {numbered_subject(self.record.item, slug)}"
+        title = join_texts(
+            " ", (self.place, period.title, translate_term(numbered_subject(self.record.item, slug)))
+        )
         return _("{title}（更正）").format(title=title) if self.is_correction else title
 
     def resource_in(self, data: VillageData) -> Resource | None:

@@ -13,6 +13,7 @@ from generator._internal.desk.web.board.month_board import MonthBoard
 from generator._internal.desk.web.board.states import State
 from generator._internal.desk.web.year_end.annual_tables import AnnualTables
 from generator._internal.messages import _
+from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import LEDGER
@@ -80,7 +81,7 @@ def _title(entry: Entry, month: Period) -> str:
         title = _("{month} 月的账").format(month=month.end.month)
     elif entry.period and entry.period.end == month.end:
         # Only tables of other periods need to say which period is meant.
-        title = title.removeprefix(f"{entry.period.title} ")
+        title = translated_as(title.removeprefix(f"{entry.period.title} "), title)
     if entry.state in (State.DUE, State.WAITING):
         return title
     return _("{title}（{state}）").format(title=title, state=entry.task or entry.state.word)

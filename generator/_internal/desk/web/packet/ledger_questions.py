@@ -26,7 +26,7 @@ from generator._internal.desk.web.views.upload_view import finding_view, tabs_of
 from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.recognise.bank_statements import may_share_account, share_most_payments
 from generator._internal.importer.staging.verdict import money
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.table import ZERO
 
 
@@ -36,7 +36,9 @@ def ledger_questions(context: AppContext, source: VillageMonth, check: MonthChec
         yield _which_file(source)
     yield from _about_other_months(source)
     if source.is_nil and check.is_barred:
-        yield RowQuestion(_("不能登记「本期无」"), "".join(check.notices), [files_button(_("交表"), source)])
+        yield RowQuestion(
+            _("不能登记「本期无」"), join_texts("", check.notices), [files_button(_("交表"), source)]
+        )
     draft = source.draft
     if draft is None:
         return
@@ -59,7 +61,7 @@ def ledger_questions(context: AppContext, source: VillageMonth, check: MonthChec
     if source.is_on_record or asks_why(context, draft.alone):
         yield RowQuestion(_("这个月以前通过了一份账。要改成这一份吗？"), draft.table.file, buttons)
     if draft.alone.following:
-        yield RowQuestion(_("后面月份的结余会跟着变，要交吗？"), "".join(check.notices), buttons)
+        yield RowQuestion(_("后面月份的结余会跟着变，要交吗？"), join_texts("", check.notices), buttons)
 
 
 def is_submitted(context: AppContext, source: VillageMonth) -> bool:
@@ -129,7 +131,7 @@ def _which_file(source: VillageMonth) -> RowQuestion:
         buttons = [_sheet_button(_("去看看"), draft.upload), _set_aside_button(source, draft)]
     elif can_join(source):
         buttons.append(row_button(_("合成一份"), source, "join"))
-    return RowQuestion(_("这个月的账不止一份，用哪一份？"), "".join(files), buttons)
+    return RowQuestion(_("这个月的账不止一份，用哪一份？"), join_texts("", files), buttons)
 
 
 def _outcome(draft: DraftLedger) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from flask import Blueprint, abort, flash, jsonify, redirect, render_template, request, url_for
+from flask import Blueprint, abort, jsonify, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response
 
 from generator._internal.audit.bank.reconcile import reconciliations
@@ -25,8 +25,10 @@ from generator._internal.desk.web.packet.packet_rows import first_question
 from generator._internal.desk.web.packet.submit_packet import settle, submit_row
 from generator._internal.desk.web.packet.take_drop import Drop, begin_drafts, join_drafts, take_drop
 from generator._internal.desk.web.packet.village_month import VillageMonth, village_months
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.submitting.submit_draft import set_aside
 from generator._internal.importer.staging.verdict import money
+from generator._internal.messages import for_user
 from generator._internal.messages.translate import _, ngettext
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import LEDGER
@@ -117,7 +119,7 @@ def progress() -> Response:
     return jsonify(
         done=done,
         total=total,
-        text=_("正在读第 {number} 个，共 {total} 个").format(number=done + 1, total=total),
+        text=for_user(_("正在读第 {number} 个，共 {total} 个").format(number=done + 1, total=total)),
     )
 
 

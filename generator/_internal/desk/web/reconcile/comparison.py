@@ -17,7 +17,7 @@ from generator._internal.formats.cells.row_words import Role
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.staging.verdict import TableSums, Witness, money
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.cell_findings import SkippedCells
 from generator._internal.tables.row_data.row_records import Record
@@ -118,7 +118,9 @@ def opening_gaps(table: ImportedTable, imported: ImportedUpload) -> Iterator[tup
             yield (
                 abs(last - sums.opening),
                 text.format(
-                    title=" ".join((table.draft.period.title, *sums.stated_names)),
+                    title=join_texts(
+                        " ", (table.draft.period.title, *map(translate_term, sums.stated_names))
+                    ),
                     opening=money(sums.opening),
                     closing=money(last),
                 ),
@@ -154,7 +156,7 @@ def _list_lines(table: ImportedTable, sums: TableSums, skipped: _Skipped) -> lis
     )
     hers = next(stated, None) if Witness.TOTALS in sums.witnesses else None
     ours = SourcedFigure(sums.result, _("各行相加"))
-    return [ComparedLine("", _("合计"), hers, ours, f"{sums.incomes} {sums.counts}")]
+    return [ComparedLine("", _("合计"), hers, ours, f"{sums.incomes} " + translate_term(sums.counts))]
 
 
 class _Ledger:

@@ -9,6 +9,7 @@ from flask import request
 
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import village_choices
+from generator._internal.messages import translate_term
 from generator._internal.model.period import Period
 from generator._internal.records.find_files import TOWNSHIP
 from generator._internal.records.record_path import RecordPath
@@ -39,6 +40,6 @@ def filtered(
     )
     return list(wanted), {
         "villages": village_choices(snapshot) if len(snapshot.county.villages) > 1 else (),
-        "titles": {one.name: one.item.title for one in records if one.item},
+        "titles": {one.name: translate_term(one.item.title) for one in records if one.item},
         "periods": sorted((one for one in periods if one.kind != "day"), reverse=True),
     }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import islice
 
-from flask import Blueprint, abort, flash, redirect, render_template, request, url_for
+from flask import Blueprint, abort, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.audit.flags.flag_log import StepKind, read_flag_log
@@ -13,6 +13,7 @@ from generator._internal.desk.submission_service import Submission
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.flags.flag_routes import note_step, step_form, version_of, village_named
 from generator._internal.desk.web.form_input import text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.records.opened_record import OpenedRecord, open_record
 from generator._internal.desk.web.records.record_filter import filtered
 from generator._internal.desk.web.records.record_search import search_rows

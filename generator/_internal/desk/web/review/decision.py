@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from flask import Response, flash, redirect, render_template, request, url_for
+from flask import Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.submission_service import GitRefusedError, Submission, SubmissionStatus
@@ -10,6 +10,7 @@ from generator._internal.desk.submissions.submission import EVERY_KIND
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.bank.waiting_statements import file_approved
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.retention.clean_up import delete_decided
 from generator._internal.desk.web.review.enrolment_form import request_admission
 from generator._internal.desk.web.review.return_reasons import reason_in
@@ -47,7 +48,7 @@ def _is_approved(name: str) -> bool:
 def show_signed(asked: Submission) -> AnyResponse:
     """Lead from a posting or a revert that has been signed to the page of its table."""
     text = _("已登记张贴：{titles}。") if asked.posting else _("已撤回：{titles}。原来的内容都还在记录里。")
-    flash(text.format(titles="、".join(asked.titles)))
+    flash(text.format(titles=_("、").join(asked.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(asked.about[0])))
 
 
@@ -57,7 +58,7 @@ def _show_approved(submission: Submission) -> AnyResponse:
     text = _("审核通过，已写进公开的记录：{titles}。")
     if submission.commit in current_context().office.unconfirmed():
         text = _("审核通过：{titles}。这一页写了「已经公开」，才算办完。")
-    flash(text.format(titles="、".join(submission.titles)))
+    flash(text.format(titles=_("、").join(submission.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
 
 
@@ -71,7 +72,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
     if request.form.get("act") == "return":
         reason = reason_in(request.form)
         context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
-        flash(_("已退回：{titles}。").format(titles="、".join(submission.titles)))
+        flash(_("已退回：{titles}。").format(titles=_("、").join(submission.titles)))
         return redirect(url_for("review.show"))
     if (
         submission.state is SubmissionStatus.WAITING

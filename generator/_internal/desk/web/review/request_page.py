@@ -25,7 +25,7 @@ from generator._internal.desk.web.views.submission_view import (
     submission_named,
     submission_slug,
 )
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.resource import RegisterKind
 
 
@@ -93,7 +93,7 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
     least, basis = least_display(location.item, location.village.kind, snapshot.config, first)
     if last and (last - first).days + 1 < least:
         yield _("{title}至少要贴满 {days} 天（{basis}）。").format(
-            title=location.item.title, days=least, basis=basis
+            title=translate_term(location.item.title), days=least, basis=basis
         )
     if newest.kind == RegisterKind.NOTHING_TO_REPORT or not location.item.is_private:
         return

@@ -9,6 +9,7 @@ from werkzeug.datastructures import MultiDict
 from generator._internal.desk.web.form_input import TEXT_LIMIT, BadFormError, text_field
 from generator._internal.desk.web.review.table_review import TableReview
 from generator._internal.desk.web.review.table_rows import RowCard
+from generator._internal.desk.web.views.ticked_reasons import TickedReason
 from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 
@@ -42,15 +43,15 @@ def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
     general = []
     for table in tables:
         if table.equations:
-            general += [_("有一笔不对，或者漏了一笔"), _("和我看到的存折对不上")]
+            general += [TickedReason.WRONG_ENTRY.text, TickedReason.PASSBOOK_DIFFERS.text]
         elif table.is_list:
-            general += [_("名单上多了人，或者漏了人"), _("有人的数目不对")]
+            general += [TickedReason.WRONG_PERSON.text, TickedReason.WRONG_AMOUNT.text]
         elif not table.is_nil:
-            general += [_("有的地方和实际不符"), _("写得不清楚，村民看不懂")]
+            general += [TickedReason.UNTRUE.text, TickedReason.UNCLEAR.text]
         else:
-            general.append(_("这一期有要公开的内容"))
+            general.append(TickedReason.NOT_NIL.text)
         if table.receipts:
-            general.append(_("票据看不清，或者上面有个人号码"))
+            general.append(TickedReason.BAD_RECEIPT.text)
     return [*list(particular)[:_MAX_ABOUT_ROWS], *map(ReturnReason, dict.fromkeys(general))]
 
 

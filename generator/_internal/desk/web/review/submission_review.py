@@ -25,6 +25,7 @@ from generator._internal.desk.web.stores.table_location import TablePath, parse_
 from generator._internal.desk.web.submitting.clerk_reminders import by_rule_in
 from generator._internal.desk.web.submitting.earlier_submissions import returned_before
 from generator._internal.desk.web.submitting.previews import changes_of_submission
+from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.desk.web.views.contacts_view import contact_changes, village_of
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
 from generator._internal.desk.web.views.submission_view import changed_paths
@@ -228,9 +229,10 @@ def _with_subjects(review: TableReview, location: TablePath, village: VillageDat
 
 def _with_notes(review: TableReview, notes: Notes) -> TableReview:
     def of(*kinds: str) -> Iterator[str]:
-        return (text for kind, text in notes if kind in kinds)
+        return (translatable_note(text) for kind, text in notes if kind in kinds)
 
-    outstanding = (_("未达账项：{reason}").format(reason=text) for text in of(OUTSTANDING))
+    reasons = (text for kind, text in notes if kind == OUTSTANDING)
+    outstanding = (_("未达账项：{reason}").format(reason=text) for text in reasons)
     return replace(
         review,
         checked=(*of(PROVED), *review.checked),

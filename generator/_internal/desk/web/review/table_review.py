@@ -29,7 +29,7 @@ from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.desk.web.submitting.clerk_reminders import reminders_in
 from generator._internal.desk.web.views.diff_view import TableChanges, table_changes
 from generator._internal.git.queries import NO_VERSIONS
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, for_user, in_user_language, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.reading import Reading
@@ -120,14 +120,16 @@ def review_of(
     item = location.item
     resource = next(one for one in village.items[item.name] if one.path == location.display_path)
     summary = village.summaries.get(resource.path)
-    equations, sentences = period_answer(village, resource)
+    # The sentences of pages cannot be translated afterwards, as findings can.
+    with in_user_language():
+        equations, sentences = period_answer(village, resource)
+        reading = None if resource.is_held_back else reading_of(village, resource)
     shown = None
     if not item.is_document and (shows_persons or not item.is_private):
         is_masked = item.is_private and item.names_during != "full"
         shown = masked(resource.table) if is_masked else resource.table
     rows = row_cards(shown) if shown is not None else ()
     opening = _Opening() if is_alone else _continuity(village, resource)
-    reading = None if resource.is_held_back else reading_of(village, resource)
     if is_alone:
         resource = replace(resource, findings=())
     package, today = village.checked_village.package, village.checked_village.as_of
@@ -135,11 +137,11 @@ def review_of(
     has_entries = summary is not None and summary.income_count + summary.expense_count > 0
     return TableReview(
         location.title,
-        () if equations else tuple(one for one in sentences if one != names),
+        () if equations else tuple(one for one in sentences if one != for_user(names)),
         equations,
         (summary.income_count, summary.expense_count) if summary is not None and has_entries else (),
         translate_term(summary.unit) if summary is not None else "",
-        tuple(finding.translated()[0] for finding in resource.findings if finding.is_error),
+        tuple(finding.message for finding in resource.findings if finding.is_error),
         checked=opening.checked,
         doubted=opening.doubted,
         names=names,

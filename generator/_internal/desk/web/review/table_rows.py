@@ -8,7 +8,7 @@ from dataclasses import replace
 from generator._internal.checks.receipt_checks import receipts_of
 from generator._internal.desk.submissions.submission_contents import SubmittedVersions
 from generator._internal.diff.manual_changes import MONEY_ROLES
-from generator._internal.messages import _, translate_term
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import Receipt
 from generator._internal.model.table import Table
@@ -46,8 +46,8 @@ def row_cards(table: Table) -> tuple[RowCard, ...]:
     cards = []
     for index, record in enumerate(table.records()):
         filled = [(field, text) for field in fields if (text := format_cell(field, record[field.name]))]
-        key = " ".join(
-            f"{translate_term(field.name)} {format_cell(field, record[field.name])}" for field in keys
+        key = join_texts(
+            " ", (translate_term(field.name) + " " + format_cell(field, record[field.name]) for field in keys)
         )
         cards.append(
             RowCard(

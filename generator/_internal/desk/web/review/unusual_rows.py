@@ -9,7 +9,9 @@ from generator._internal.checks.arithmetic.balances import RunningBalance
 from generator._internal.desk.web.review.table_rows import RowCard
 from generator._internal.desk.web.stores.import_cache import IGNORED_CODES
 from generator._internal.desk.web.submitting.clerk_reminders import Reminder
+from generator._internal.desk.web.views.ticked_reasons import TickedReason
 from generator._internal.messages import _, translate_term
+from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
 from generator._internal.model.receipt import ROLE
 from generator._internal.model.resource import Resource
@@ -48,7 +50,7 @@ def unusual_in(
     # The checks have just said theirs again, and with the values.
     checked = {finding.code for finding in resource.findings}
     remarks += [
-        Remark(one.index, one.text, _("请核对，把情况写明") if one.index is not None else "")
+        Remark(one.index, one.text, TickedReason.EXPLAIN.text if one.index is not None else "")
         for one in reminded
         if one.code not in checked
     ]
@@ -72,13 +74,13 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
     for finding in resource.findings:
         if not finding.is_error and finding.code not in IGNORED_CODES:
             index = indexes.get(finding.place.line or 0)
-            request = _("请核对，把情况写明") if index is not None else ""
-            text = finding.translated()[0]
+            request = TickedReason.EXPLAIN.text if index is not None else ""
+            text = finding.message
             line = str(finding.facts.get("line"))
             # A reviewer sees no line of the stored file.
             if line.isdecimal() and int(line) in indexes:
                 other = _("「{row}」那一行").format(row=rows[indexes[int(line)]].key)
-                text = text.replace(_("第 {line} 行").format(line=line), other)
+                text = translated_as(text.replace(_("第 {line} 行").format(line=line), other), text)
             yield Remark(index, text, request)
 
 
@@ -96,9 +98,11 @@ def _payments(resource: Resource) -> list[tuple[int, Decimal]]:
 def _without_receipt(payments: Sequence[tuple[int, Decimal]], rows: Sequence[RowCard]) -> Iterator[Remark]:
     lacking = [index for index, _amount in payments if not rows[index].receipts]
     if len(lacking) == len(payments) > 1:
-        yield Remark(None, _("{count} 笔付款都没有附票据").format(count=len(lacking)), _("请补上票据"))
+        yield Remark(
+            None, _("{count} 笔付款都没有附票据").format(count=len(lacking)), TickedReason.ADD_RECEIPT.text
+        )
     else:
-        yield from (Remark(index, _("没有附票据"), _("请补上票据")) for index in lacking)
+        yield from (Remark(index, _("没有附票据"), TickedReason.ADD_RECEIPT.text) for index in lacking)
 
 
 def _largest(

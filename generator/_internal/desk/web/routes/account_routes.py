@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.accounts.account import Account, AccountError
@@ -18,13 +18,13 @@ from generator._internal.desk.web.county.account_view import account_view, event
 from generator._internal.desk.web.county.sign_in_page import one_click_accounts, sign_in_page
 from generator._internal.desk.web.county.signing_in import sign_in, sign_out
 from generator._internal.desk.web.county.supervisor_keys import new_key, retire_unused_keys
+from generator._internal.desk.web.form_input import local_target
 from generator._internal.desk.web.problem_page import problem_page
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.messages import _
 from generator._internal.site.parts.qr_code import qr_svg
 
 account = Blueprint("account", __name__)
-# A browser takes //host and /\host for another site.
-_OWN_PATH = re.compile(r"/(?!/)[\w\-./?=&%+]*")
 
 
 @account.get("/sign-in")
@@ -54,7 +54,7 @@ def enter() -> AnyResponse:
         return Response(sign_in_page(problem, target, held), 401, mimetype="text/html")
     county_desk.throttle.note_success(name, address)
     sign_in(found)
-    target = target if _OWN_PATH.fullmatch(target) else "/"
+    target = local_target(target)
     if fields := _held_fields(held):
         page = render_template("resume.html.j2", target=target, fields=fields)
         return Response(page, mimetype="text/html")

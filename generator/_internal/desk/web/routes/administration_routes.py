@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -16,6 +16,7 @@ from generator._internal.desk.web.county.account_faults import account_faults
 from generator._internal.desk.web.county.account_view import account_view, event_lines
 from generator._internal.desk.web.county.supervisor_keys import retire_unused_keys
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.views.choices import place_choices
 from generator._internal.messages import _

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from http import HTTPStatus
 
-from flask import Blueprint, Response, flash, redirect, request, url_for
+from flask import Blueprint, Response, redirect, request, url_for
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -31,6 +31,7 @@ from generator._internal.desk.web.documents.document_source import (
 )
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit
 from generator._internal.desk.web.form_input import BadFormError, text_field, uploads_of
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.rows.thing_choice import with_link
 from generator._internal.desk.web.stores.import_cache import document_draft
 from generator._internal.desk.web.stores.row_drafts import is_row

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.config.people import folders_without_permission
@@ -10,6 +10,7 @@ from generator._internal.desk.submission_service import GitRefusedError
 from generator._internal.desk.submissions.admission_request import AdmissionRequest, read_request
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.review.enrolment_form import (
     enrolment_page,
     request_admission,
@@ -17,6 +18,7 @@ from generator._internal.desk.web.review.enrolment_form import (
 from generator._internal.desk.web.views.choices import place_titles
 from generator._internal.messages import _
 from generator._internal.site.parts.qr_code import qr_svg
+from generator._internal.site.parts.roles import role_text
 
 enrolments = Blueprint("enrolments", __name__)
 _LONGEST_CODE = 1000
@@ -77,5 +79,5 @@ def admit() -> AnyResponse:
     except (BadFormError, GitRefusedError) as problem:
         status = 422 if isinstance(problem, BadFormError) else 409
         return Response(_request_page(asked, str(problem)), status, mimetype="text/html")
-    flash(_("已批准审核人：{role}。").format(role=asked.person.role))
+    flash(_("已批准审核人：{role}。").format(role=role_text(asked.person.role)))
     return redirect(url_for("enrolments.show_request", code=asked.code))

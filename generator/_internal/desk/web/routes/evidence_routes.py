@@ -12,6 +12,7 @@ from generator._internal.desk.web.records.opened_record import open_record
 from generator._internal.desk.web.review.submission_review import table_reviews
 from generator._internal.desk.web.stores.table_location import parse_table_path
 from generator._internal.desk.web.stores.uploads import KEPT_DAYS, UploadNotFoundError
+from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.desk.web.views.receipt_views import ReceiptRow, new_receipts
 from generator._internal.desk.web.views.submission_view import original_of, submission_named
 
@@ -40,6 +41,7 @@ def original(name: str) -> str:
     found = original_of(context, submission_named(context, name))
     return render_template(
         "review_original.html.j2",
+        translatable_note=translatable_note,
         name=name,
         sheets=context.originals.sheets(found) if found else [],
         files=found.files if found else (),

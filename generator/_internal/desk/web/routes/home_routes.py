@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.app_context import current_context
@@ -22,6 +22,7 @@ from generator._internal.desk.web.form_input import (
 from generator._internal.desk.web.handouts.handout_cards import handout_cards
 from generator._internal.desk.web.packet.month_packet import month_packet
 from generator._internal.desk.web.packet.village_month import identify_drafts
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.table_location import document_items, parse_table_path
 from generator._internal.desk.web.stores.uploads import KEPT_DAYS, TableHints
 from generator._internal.desk.web.views.choices import (

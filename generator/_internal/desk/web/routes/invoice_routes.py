@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from flask import Blueprint, Response, flash, redirect, request, url_for
+from flask import Blueprint, Response, redirect, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.form_input import FILE_LIMIT, BadFormError, display_file_name
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
 from generator._internal.desk.web.submitting.attaching import (
     attach_offers,
@@ -92,7 +93,7 @@ def confirm(key: str) -> AnyResponse:
         context.uploads.put_receipts(key, changes)
         added += len(changes)
         for finding in outcome.findings:
-            flash(f"{finding.place.file}：{finding.message}。{finding.desk_hint}")
+            flash(finding.place.file + _("：") + finding.message + _("。") + finding.desk_hint)
     flash(_("附好 {count} 张发票。").format(count=added))
     if refused:
         return _page(context.read(context.uploads.load(key)), table, refused, findings, chosen)

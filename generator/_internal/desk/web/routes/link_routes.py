@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
-from flask import Blueprint, abort, flash, redirect, render_template, request
+from flask import Blueprint, abort, redirect, render_template, request
 from werkzeug.wrappers import Response
 
 from generator._internal.checks.books.links import later_links, linked_entry, links_of
@@ -14,6 +14,7 @@ from generator._internal.checks.books.village_books import Books
 from generator._internal.checks.figures import money
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.form_input import BadFormError, picked_links
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.importer.links.link_choices import is_worth_asking, link_choices
 from generator._internal.messages import _
 from generator._internal.model.village import distinct_names

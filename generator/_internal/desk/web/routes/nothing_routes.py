@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Mapping, Sequence
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.submission_service import (
@@ -18,13 +18,14 @@ from generator._internal.desk.submission_service import (
 )
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.preview_site import DraftChange
 from generator._internal.desk.web.submitting.build_submission import NOTHING, open_line
 from generator._internal.desk.web.submitting.following_view import OtherTableNotice, nil_notices
 from generator._internal.desk.web.submitting.nil_tables import nil_table, obligation_key, open_periods
 from generator._internal.desk.web.submitting.submission_accounts import note_handed_in
 from generator._internal.desk.web.views.choices import village_choices
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 
 nothing = Blueprint("nothing", __name__)
@@ -64,7 +65,7 @@ def _page(form: Mapping[str, str], problem: str = "", notices: Sequence[OtherTab
         periods=[
             OpenPeriod(
                 obligation_key(entry),
-                f"{entry.period.title} {entry.item.title}",
+                join_texts(" ", (entry.period.title, translate_term(entry.item.title))),
                 entry.days_late > 0,
                 entry.period.end >= today,
             )
@@ -116,5 +117,5 @@ def hand_in() -> AnyResponse:
             raise GitRefusedError(_("其中有的刚刚交了表，请再看一遍。"))
     except (BadFormError, GitRefusedError) as problem:
         return Response(_page(request.form, str(problem)), 422, mimetype="text/html")
-    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles="、".join(outcome.titles)))
+    flash(_("已提交「本期无」，等第二个人审核：{titles}。").format(titles=_("、").join(outcome.titles)))
     return redirect(url_for("home.show"))

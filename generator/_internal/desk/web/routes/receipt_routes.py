@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.county.receipt_rights import may_see_receipt
 from generator._internal.desk.web.file_responses import stored_response
 from generator._internal.desk.web.form_input import BadFormError, display_file_name, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
 from generator._internal.desk.web.stores.uploads import TableHints
 from generator._internal.desk.web.submitting.attaching import (
@@ -46,7 +47,7 @@ from generator._internal.importer.receipts.attach_receipts import (
 )
 from generator._internal.importer.receipts.read_invoices import with_invoices
 from generator._internal.importer.staging.stored_rows import as_sheet
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.receipt import CAPTION_LIMIT, SHA256
 from generator._internal.records.find_files import stored_table
 from generator._internal.records.receipt_store import store_of
@@ -171,11 +172,12 @@ def remove(key: str) -> AnyResponse:
         imported.snapshot.config, receipt_target(table, row), digest, table.target.content
     )
     if outcome.has_errors:
-        raise BadFormError(" ".join(f"{entry.message}。{entry.desk_hint}。" for entry in outcome.findings))
+        problems = (entry.message + _("。") + entry.desk_hint + _("。") for entry in outcome.findings)
+        raise BadFormError(join_texts(" ", problems))
     context.uploads.put_receipts(
         key, [receipt_change(imported, table, row, entry, outcome) for entry in outcome.added]
     )
-    flash(_("拿掉了「{caption}」。").format(caption="、".join(entry.caption for entry in outcome.added)))
+    flash(_("拿掉了「{caption}」。").format(caption=_("、").join(entry.caption for entry in outcome.added)))
     return redirect(receipts_url(key, table, row.key, "row"))
 
 

@@ -10,7 +10,7 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -23,6 +23,7 @@ from generator._internal.desk.submissions.submission import SubmissionStatus
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.edit_conflicts import Form, apply_edit, changes_since
 from generator._internal.desk.web.form_input import BadFormError, parse_submission_form
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.rows.take_up import take_up_form
 from generator._internal.desk.web.stores.follow_ups import FollowUp, FollowUpKind
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
@@ -192,7 +193,7 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
 
 def _confirmation(context: AppContext, done: Sequence[Submission], *, has_original: bool) -> str:
     """Return the message that says what was submitted, and what happens next."""
-    titles = "、".join(title for submission in done for title in submission.titles)
+    titles = _("、").join(title for submission in done for title in submission.titles)
     message = _("已提交，等第二个人审核：{titles}。").format(titles=titles)
     if context.county_desk is not None:
         message += _("审核的人不会收到通知，请把那一份的链接发过去。")

@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -29,6 +29,7 @@ from generator._internal.desk.submissions.contacts import (
 from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.form_input import BadFormError, text_field
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.row_drafts import TablesSoFar
 from generator._internal.desk.web.submitting.submission_accounts import note_handed_in
 from generator._internal.desk.web.views.submission_view import submission_named, submission_slug
@@ -110,7 +111,7 @@ def hand_in(village: str) -> AnyResponse:
         except (BadFormError, GitRefusedError) as problem:
             problems = {"": str(problem)}
         else:
-            flash(_("已提交，等第二个人审核：{titles}。").format(titles="、".join(submission.titles)))
+            flash(_("已提交，等第二个人审核：{titles}。").format(titles=_("、").join(submission.titles)))
             return redirect(url_for("review.show_submission", name=submission_slug(submission.name)))
     return Response(_page(context, found, content, offices, problems), 422, mimetype="text/html")
 

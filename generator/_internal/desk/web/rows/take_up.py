@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from flask import flash, redirect, url_for
+from flask import redirect, url_for
 from werkzeug.wrappers import Response
 
 from generator._internal.desk.submission_service import Submission, SubmissionStatus
 from generator._internal.desk.submissions.contacts import is_contacts_path
 from generator._internal.desk.web.app_context import AppContext
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.rows.row_routes import begin_row
 from generator._internal.desk.web.stores.follow_ups import FollowUp, FollowUpKind
 from generator._internal.desk.web.stores.row_drafts import TablesSoFar, is_typed

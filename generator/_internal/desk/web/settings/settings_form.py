@@ -17,7 +17,7 @@ from generator._internal.desk.submissions.contacts import is_office_number
 from generator._internal.desk.submissions.privacy_check import validate_cell
 from generator._internal.desk.web.form_input import BadFormError
 from generator._internal.formats.cells.amounts import read_amount
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.frozen import frozen
 from generator._internal.model.shown_records import aspect_digest
 from generator._internal.privacy.detectors.fact_words import stated_facts
@@ -80,13 +80,13 @@ class Entry:
             return item_titles.get(row[0], row[0])
         if kind == "amount":
             return _("{amount} 元").format(amount=row[0])
-        return " · ".join(filter(None, row))
+        return join_texts(" · ", filter(None, row))
 
     def as_change(self, item_titles: Mapping[str, str]) -> SettingChange:
         """Return the change for the history. No purge reaches the history, so it gets no mobile numbers."""
 
         def in_words(rows: Iterable[Row]) -> str:
-            return _MOBILE.sub(_("（手机号）"), "、".join(self.worded(row, item_titles) for row in rows))
+            return _MOBILE.sub(_("（手机号）"), _("、").join(self.worded(row, item_titles) for row in rows))
 
         removed = in_words(self.removed) if self.stored else _(self.setting.unset)
         added = in_words(self.added) if self.rows else _(self.setting.unset)
@@ -108,7 +108,9 @@ class Entry:
             for column, cell in zip(self.setting.columns, row, strict=True):
                 is_new = cell and not any(cell in old for old in self.stored)
                 if is_new or (column.is_required and not cell):
-                    _validate(column, cell, f"「{_(column.label or self.setting.label)}」")
+                    _validate(
+                        column, cell, _("「{label}」").format(label=_(column.label or self.setting.label))
+                    )
 
 
 def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str]) -> Entry:

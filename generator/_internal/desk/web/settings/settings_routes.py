@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
@@ -16,6 +16,7 @@ from generator._internal.config.yaml_edit import values_in, with_values
 from generator._internal.desk.web.app_context import current_context
 from generator._internal.desk.web.background import start_warm_up
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.settings.settings_form import Entry, categories_of, read_entry
 from generator._internal.desk.web.settings.table_effects import find_effects, refuse_personal_data
 from generator._internal.git.repository import GitRefusedError
@@ -107,7 +108,7 @@ def _commit(before: bytes, after: bytes, changed: Sequence[Entry]) -> None:
             raise BadFormError(_("别人也正在保存设置，您填的都还在，请再办一次"))
         return {context.root / FILE: after}
 
-    subject = _("改设置：{names}").format(names="；".join(_(entry.setting.label) for entry in changed))
+    subject = _("改设置：{names}").format(names=_("；").join(_(entry.setting.label) for entry in changed))
     titles = {item.name: item.title for item in context.whole_county().config.catalogue.latest()}
     changes = [entry.as_change(titles) for entry in changed]
     moment = context.clock()

@@ -105,7 +105,7 @@
     // Choosing files sends the form at once: it needs no other input.
     var take = function () {
       if (!chooser.files.length) return;
-      told.textContent = Array.from(chooser.files, function (file) { return file.name; }).join("、");
+      told.textContent = Array.from(chooser.files, function (file) { return file.name; }).join(document.body.dataset.listMark);
       if (drop.requestSubmit) drop.requestSubmit(drop.querySelector("button.main"));
       else drop.submit();
     };

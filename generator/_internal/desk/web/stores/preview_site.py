@@ -15,6 +15,9 @@ from generator._internal.desk.web.stores.keyed_cache import KeyedCache
 from generator._internal.history.kept_histories import KeptHistories
 from generator._internal.history.timeline import VillageHistory
 from generator._internal.importer.staging.preview_checks import StagedTable, with_staged
+from generator._internal.messages import use_language
+from generator._internal.messages.languages import Language
+from generator._internal.messages.translate import user_language
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import stem_of
 from generator._internal.model.resource import Package, Publication
@@ -22,7 +25,8 @@ from generator._internal.model.site import Site, page_path
 from generator._internal.model.village import Village
 from generator._internal.records.package_reader import PackageReader
 from generator._internal.records.receipt_store import look_up, store_of
-from generator._internal.site.mkdocs.assets import content_styles, theme_files
+from generator._internal.site.localised_sites import editions_of, with_url_prefix
+from generator._internal.site.mkdocs.assets import content_styles, language_files, theme_files
 from generator._internal.site.mkdocs.page_renderer import PageRenderer
 from generator._internal.site.portal.dictionary_pages import DICTIONARY
 from generator._internal.site.portal.portal_site import portal_site
@@ -55,7 +59,7 @@ class _SiteRenderers:
     renderer: Renderer
     page_renderer: PageRenderer
     assets: dict[str, bytes]
-    guides: Site | None = None
+    guides: dict[str, Site] = field(default_factory=dict)  # by language
     # MkDocs keeps the page in hand in its own objects.
     lock: threading.Lock = field(default_factory=threading.Lock)
 
@@ -91,6 +95,8 @@ class Previewer:
             kept_as = (kept_as, wanted)
         else:
             wanted = ""
+        language = _site_language(snapshot)
+        kept_as = (kept_as, language and language.code)
         stats = [village_stats(change.village, snapshot.config) for change in changes]
         made_from = (tuple(changes), stats, snapshot.generation, day)
         with self._lock:
@@ -121,11 +127,15 @@ class Previewer:
         """Return a page or file of the guides to filling in; None for any other path."""
         with self._lock:
             renderers = self._renderers_for(snapshot)
-        with renderers.lock:
-            if renderers.guides is None:
+        language = _site_language(snapshot)
+        code = language.code if language else ""
+        with renderers.lock, use_language(language):
+            if code not in renderers.guides:
                 county = snapshot.county
-                renderers.guides = portal_site(snapshot.config, county.townships, (), renderers.renderer)
-            site = renderers.guides
+                renderers.guides[code] = portal_site(
+                    snapshot.config, county.townships, (), renderers.renderer
+                )
+            site = _as_edition(renderers.guides[code], language)
             if not path.startswith(DICTIONARY):
                 return None
             page = next((page for page in site.pages if page.path == path), None)
@@ -136,11 +146,29 @@ class Previewer:
     def _renderers_for(self, snapshot: CountySnapshot) -> _SiteRenderers:
         if self._renderers is None or self._renderers.snapshot is not snapshot:
             root, settings = snapshot.config.root, snapshot.config.settings
-            assets = {file.path: file.content for file in (*theme_files(root, settings), *content_styles())}
+            with use_language(None):
+                page_renderer = PageRenderer(root, settings)
+                files = (*theme_files(root, settings), *content_styles())
+                files += language_files(page_renderer, snapshot.config.languages)
+            assets = {file.path: file.content for file in files}
             self._renderers = _SiteRenderers(
-                snapshot, Renderer(root / "site_config" / "theme"), PageRenderer(root, settings), assets
+                snapshot, Renderer(root / "site_config" / "theme"), page_renderer, assets
             )
         return self._renderers
+
+
+def _site_language(snapshot: CountySnapshot) -> Language | None:
+    """Return the reader's language if the site has it, and otherwise None, for Chinese."""
+    reader = user_language()
+    return next((one for one in snapshot.config.languages if reader and one.code == reader.code), None)
+
+
+def _as_edition(site: Site, language: Language | None) -> Site:
+    """Return a site as the only edition, so that a preview has the same addresses in every language."""
+    if language is None:
+        return site
+    editions = editions_of([language])
+    return with_url_prefix(site, editions[0], editions)
 
 
 def _table_pages(change: DraftChange) -> list[str]:
@@ -161,14 +189,15 @@ def _render(
     staged = with_staged(package, (*change.waiting, *change.tables), change.lines)
     records = check_receipts(staged, config, partial(look_up, store))
     village_data = load_village(records, config, day, history)
-    with renderers.lock:
+    language = _site_language(renderers.snapshot)
+    with renderers.lock, use_language(language):
         for resource in village_data.checked_village.package.resources:
             if page_path(village_data.resource_url(resource)) == wanted:
-                site = record_site(village_data, renderers.renderer, resource)
+                site = _as_edition(record_site(village_data, renderers.renderer, resource), language)
                 return {file.path: file.content for file in print_site(renderers.page_renderer, site)}
         site = village_site(
             village_data, renderers.renderer, relatives_of(renderers.snapshot.county, village, day)
         )
-        pages = list(print_site(renderers.page_renderer, site))
+        pages = list(print_site(renderers.page_renderer, _as_edition(site, language)))
     receipts = (receipt_file(config, path, receipt) for path, receipt in receipt_paths(village_data).items())
     return {file.path: file.content for file in (*pages, *site.files, *receipts)}

@@ -16,6 +16,7 @@ from generator._internal.desk.web.stores.uploads import TableHints, Upload
 from generator._internal.importer.documents.document_fields import day_of
 from generator._internal.importer.documents.document_period import filed_period, is_interim
 from generator._internal.importer.staging.preview_checks import StagedTable
+from generator._internal.messages import join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.period import Period, read_stem, stem_of
@@ -52,9 +53,8 @@ class TablePath:
         scheme = self.item.scheme_named(self.slug) or self.slug
         if self.slug.isdecimal():
             scheme = numbered_subject(self.item, self.slug)
-        return " ".join(
-            part for part in (self.village.name, self.period.title, scheme or self.item.title) if part
-        )
+        parts = (self.village.name, self.period.title, translate_term(scheme or self.item.title))
+        return join_texts(" ", filter(None, parts))
 
     @property
     def address(self) -> str:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from flask import flash, redirect, request, url_for
+from flask import redirect, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator._internal.config.county_config import CountyConfig
 from generator._internal.desk.submissions.plain_words import log_problem
 from generator._internal.desk.web.app_context import AppContext, current_context
 from generator._internal.desk.web.form_input import BadFormError
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
 from generator._internal.desk.web.stores.row_drafts import is_row
 from generator._internal.desk.web.views.cover_view import PictureToCover, pictures_to_cover
@@ -90,7 +91,7 @@ def show_attached(
     if duplicates:
         flash(_("有 {count} 张这一行已经附过，没有重复附。").format(count=duplicates))
     for finding in outcome.findings:
-        flash(f"{finding.place.file}：{finding.message}。{finding.desk_hint}")
+        flash(finding.place.file + _("：") + finding.message + _("。") + finding.desk_hint)
     return redirect(receipts_url(key, imported_table, row.key, "row"))
 
 
@@ -151,7 +152,7 @@ def receipt_change(
 def require_store(config: CountyConfig) -> None:
     """Raise BadFormError if the county cannot keep receipts."""
     if reason := why_unavailable(config):
-        raise BadFormError(f"{reason}。")
+        raise BadFormError(reason + _("。"))
 
 
 def why_unavailable(config: CountyConfig) -> str:

@@ -11,9 +11,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from generator._internal.desk.submissions.submission_message import BY_RULE, REMINDED
 from generator._internal.desk.web.stores.import_cache import ImportedUpload
+from generator._internal.desk.web.submitting.stored_notes import translatable_note
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.messages import WORDING, _
-from generator._internal.messages.translate import desk_term
+from generator._internal.messages.translate import desk_term, translated_as
 from generator._internal.model.finding import Finding
 from generator._internal.model.frozen import frozen
 from generator._internal.model.table import Table
@@ -126,7 +127,7 @@ def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Itera
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
     """Yield what a table's notes say was filled in by rule."""
     for _code, numbers, note in _parsed(notes, BY_RULE):
-        rows = _("第 {row} 行").format(row=_AND.join(map(str, numbers)))
+        rows = _("第 {row} 行").format(row=_("、").join(map(str, numbers)))
         text = _with_cells(note, {})
         yield _("{row}：{request}").format(row=rows, request=text) if numbers else text
 
@@ -140,6 +141,11 @@ def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str
 def _with_cells(text: str, cells: Mapping[str, str]) -> str:
     """Return a note with its row's cells; a clause whose value was not kept is left out."""
     text = _CELL.sub(lambda name: name[0] if cells.get(name[1]) else _OMITTED, text)
+    whole = translatable_note(text, cells)
     clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("内容（见原表）")))
     text = "".join(clause for clause in clauses if _OMITTED not in clause).rstrip("，；：")
-    return _CELL.sub(lambda name: cells[name[1]], text) or _("程序提醒过编制的人，请对照原件看一看")
+    text = _CELL.sub(lambda name: cells[name[1]], text)
+    if not text:
+        return _("程序提醒过编制的人，请对照原件看一看")
+    # A translation has other clauses, so it shows the whole note, with dots for the missing values.
+    return translated_as(text, whole)

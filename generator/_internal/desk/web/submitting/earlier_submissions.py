@@ -22,6 +22,7 @@ from generator._internal.importer.import_row import numbered_column, rows_in
 from generator._internal.importer.receipts.receipt_changes import key_of
 from generator._internal.messages import _
 from generator._internal.records.stored_files import record_key
+from generator._internal.site.parts.roles import role_text
 
 
 def paths_of(imported: ImportedUpload) -> set[str]:
@@ -108,7 +109,7 @@ def rival_notices(
             continue
         for path, title in zip(other.paths, other.titles, strict=True):
             if path not in paths and (period_of(path), path not in other.nil_paths) in ours:
-                yield text.format(role=other.role, title=title)
+                yield text.format(role=role_text(other.role), title=title)
 
 
 def _listed(context: AppContext, kind: SubmissionKind) -> list[Submission]:

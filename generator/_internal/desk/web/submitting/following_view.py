@@ -28,6 +28,7 @@ from generator._internal.messages import _
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import read_stem
 from generator._internal.model.resource import Package, RegisterKind
+from generator._internal.site.parts.roles import role_text
 
 _LISTED_CHANGES = 5
 
@@ -142,7 +143,9 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     for one in context.office.overwritten_by(submission.name):
         changes = _("；").join(one.changes[:_LISTED_CHANGES]) + ("…" if one.changes[_LISTED_CHANGES:] else "")
         text = _("「{title}」换掉了{role}先交的内容：{changes}。请问清哪个对。")
-        notices.append(OtherTableNotice(text.format(title=one.title, role=one.role, changes=changes)))
+        notices.append(
+            OtherTableNotice(text.format(title=one.title, role=role_text(one.role), changes=changes))
+        )
     for change in changes_of_submission(context, submission):
         package = context.package_of(change.village)
         notices += _order_notices(context, submission, package)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from generator._internal.desk.accounts.account import AccountRole
 from generator._internal.desk.submissions.submission import Submission
 from generator._internal.desk.web.app_context import AppContext
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 
 
 def note_handed_in(context: AppContext, outcomes: Iterable[object]) -> None:
@@ -36,4 +36,4 @@ def accounts_line(context: AppContext, submission: Submission) -> str:
     # An approval that the server refused may be followed by another's.
     signers = [one.name for one in accounts if one.role is AccountRole.SUPERVISOR and submission.commit][-1:]
     phrases = ((_("提交账号：{names}"), authors), (_("审核账号：{names}"), signers))
-    return " · ".join(text.format(names=_("、").join(names)) for text, names in phrases if names)
+    return join_texts(" · ", (text.format(names=_("、").join(names)) for text, names in phrases if names))

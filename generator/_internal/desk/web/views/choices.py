@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from generator._internal.config.people import EVERYWHERE
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.table_location import document_items
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem
 from generator._internal.model.village import distinct_names
@@ -62,7 +62,7 @@ def place_titles(places: Iterable[str], snapshot: CountySnapshot) -> str:
     titles = distinct_names(snapshot.county.villages, snapshot.county.townships)
     titles |= {entry.folder: entry.name for entry in snapshot.county.townships}
     titles[EVERYWHERE] = _("全县")
-    return "、".join(titles.get(place, place) for place in places)
+    return _("、").join(titles.get(place, place) for place in places)
 
 
 def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
@@ -80,8 +80,8 @@ def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> l
     groups = dict(snapshot.config.item_groups(items))
     return [
         ChoiceGroup(
-            title or _("本县要公开的"),
-            tuple(Choice(item.name, item.title) for item in members),
+            translate_term(title) or _("本县要公开的"),
+            tuple(Choice(item.name, translate_term(item.title)) for item in members),
             is_folded=bool(title) and "" in groups,
         )
         for title, members in groups.items()

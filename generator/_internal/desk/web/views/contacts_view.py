@@ -8,7 +8,7 @@ from generator._internal.desk.submissions.contacts import CONTACTS, FILE, contac
 from generator._internal.desk.web.stores.county_cache import CountySnapshot
 from generator._internal.desk.web.stores.preview_site import DraftChange
 from generator._internal.desk.web.views.diff_view import RowChangeView, TableChanges
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts
 from generator._internal.model.village import Village
 
 
@@ -31,7 +31,7 @@ def contact_changes(village: Village, display_path: str, before: bytes | None, a
             RowChangeView(kind, office.title, (("", text, "") if kind == "removed" else ("", "", text),))
         )
     summary = _("村民有疑问就打这些电话。新加的请拨一下：要打得通，而且是单位的，不是个人家里的。")
-    title = f"{village.name} {_(CONTACTS.title)}"
+    title = join_texts(" ", (village.name, _(CONTACTS.title)))
     return TableChanges(title, display_path, summary, tuple(rows), 0, False)
 
 

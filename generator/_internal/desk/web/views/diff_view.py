@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from generator._internal.checks.receipt_checks import receipts_in
 from generator._internal.desk.web.stores.table_location import TablePath
 from generator._internal.importer.staging.table_csv import Row, RowsDiff, difference, parse_table_rows
-from generator._internal.messages import _
+from generator._internal.messages import _, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, TableSchema
 from generator._internal.model.receipt import ROLE
@@ -113,7 +113,7 @@ def _document_changes(location: TablePath, before: bytes | None, after: bytes) -
         diff = difference(schema, tables[0], tables[1])
         listed = _rows(replace(item, schema=schema), diff, {})
         kind = _WHOLE if is_new else ""
-        title = "" if _is_of_articles(schema) else f"{schema.title or list_name} "
+        title = "" if _is_of_articles(schema) else translate_term(schema.title or list_name) + " "
         rows += [replace(row, kind=kind or row.kind, label=title + row.label) for row in listed]
     summary = _("新的一份，全文如下") if is_new else _("改了 {count} 处").format(count=len(rows))
     return TableChanges(location.title, location.display_path, summary, tuple(rows), 0, False)
@@ -125,7 +125,7 @@ def describe_diff(title: str, display_path: str, item: DisclosureItem, found: Ro
     phrases = change_counts(found)
     if found.is_reordered:
         phrases.append(_("各行相同，先后不同"))
-    summary = "，".join(phrases) or _("内容相同")
+    summary = _("，").join(phrases) or _("内容相同")
     return TableChanges(
         title, display_path, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )
@@ -177,11 +177,11 @@ def _label(item: DisclosureItem, names: Sequence[str], row: Row, *, with_subject
     if _is_of_articles(item.schema):
         return _("第 {name} 条").format(name=row[names.index(keys[0])])
     persons = {column.name for column in item.schema.fields if column.role == "person" or column.privacy}
-    parts = [f"{key} {row[names.index(key)]}" for key in keys if key not in persons]
+    parts = [translate_term(key) + f" {row[names.index(key)]}" for key in keys if key not in persons]
     subject = item.schema.name_of("lead") or item.schema.name_of("person")
     if with_subject and subject and (subject not in keys or subject in persons):
         parts.append(cell_text(item, subject, row[names.index(subject)]))
-    return "，".join(parts) or _("一行")
+    return _("，").join(parts) or _("一行")
 
 
 def _all_cells(
@@ -199,4 +199,4 @@ def cell_text(item: DisclosureItem, name: str, cell: str) -> str:
     if item.is_private and item.names_during != "full" and privacy in MASKS:
         return MASKS[privacy](cell)
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    return "；".join(receipt.caption for receipt in receipts) or cell
+    return _("；").join(receipt.caption for receipt in receipts) or cell

@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from generator._internal.checks.arithmetic.row_arithmetic import PartTotals
 from generator._internal.desk.web.views.sheet_view import allowed_words
 from generator._internal.importer.documents.document_fields import is_long
+from generator._internal.messages import join_texts
 from generator._internal.messages.translate import _, desk_term, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import DisclosureItem, Field
@@ -137,7 +138,7 @@ def field_view(field: Field, name: str, text: str, findings: list[CellFinding], 
         kind = "long"
     return FieldView(
         name=name,
-        title=f"{row} {desk_term(field.name)}".strip(),
+        title=join_texts(" ", filter(None, (row, desk_term(field.name)))),
         text=text,
         kind=kind,
         choices=choices if text in ("", *choices) else (text, *choices),
@@ -156,10 +157,10 @@ def _help(field: Field, kind: str) -> str:
         phrases.append(_("单位：{unit}").format(unit=translate_term(field.unit)))
     if field.example and kind in ("text", "number") and not field.description:
         phrases.append(_("例如 {example}").format(example=field.example))
-    return "；".join(phrases)
+    return _("；").join(phrases)
 
 
 def finding_text(finding: CellFinding) -> str:
     """Return what is wrong and what to do about it."""
     hint = finding.finding.desk_hint
-    return f"{finding.finding.desk_message}。{hint}" if hint else finding.finding.desk_message
+    return finding.finding.desk_message + _("。") + hint if hint else finding.finding.desk_message

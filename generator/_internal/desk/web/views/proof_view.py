@@ -18,7 +18,7 @@ from generator._internal.importer.prove.given_figures import names_of
 from generator._internal.importer.recognise.last_balances import series_columns
 from generator._internal.importer.staging.import_target import ImportState
 from generator._internal.importer.staging.verdict import TableSums, money
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.tables.row_data.row_records import Record
 
@@ -73,7 +73,9 @@ def proof_of(table: ImportedTable, upload: Upload) -> ProofView:
             figure_key(names_of(table, sums)),
             sums,
             _needs_figure(table, sums, upload),
-            " ".join(name for name in names_of(table, sums) if name not in sums.defaults),
+            join_texts(
+                " ", (translate_term(name) for name in names_of(table, sums) if name not in sums.defaults)
+            ),
         )
         for sums in table.verdict.tallies
     )

@@ -16,7 +16,7 @@ from generator._internal.desk.web.stores.table_location import TablePath, parse_
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.receipts.receipt_changes import key_of, row_words
 from generator._internal.importer.staging.table_csv import parse_table_rows
-from generator._internal.messages import _
+from generator._internal.messages import _, join_texts, translate_term
 from generator._internal.model.finding import SetupError
 from generator._internal.model.frozen import frozen
 from generator._internal.model.item import TableSchema
@@ -54,12 +54,14 @@ class ReceiptRow:
     @property
     def title(self) -> str:
         """Return the row in words."""
-        return " · ".join(word for word in self.words if word) or self.label
+        return join_texts(" · ", filter(None, self.words)) or self.label
 
 
 def _label(schema: TableSchema, key: Sequence[str]) -> str:
     """Return a key with its columns: rows may say the same and still be different payments."""
-    return "，".join(f"{name} {value}" for name, value in zip(schema.primary_key, key, strict=True))
+    return _("，").join(
+        translate_term(name) + f" {value}" for name, value in zip(schema.primary_key, key, strict=True)
+    )
 
 
 @frozen

@@ -206,7 +206,7 @@ class _SheetCells:
 
 def _text(cell: Cell) -> str:
     # A digest means nothing to a reader, and its digits look like a personal number.
-    captions = "；".join(receipt.caption for receipt in receipts_in(cell.text))
+    captions = _("；").join(receipt.caption for receipt in receipts_in(cell.text))
     return captions or _(_PLACEHOLDERS.get(cell.kind, cell.text))
 
 

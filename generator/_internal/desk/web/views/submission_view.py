@@ -8,8 +8,6 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Container
 
-from flask import flash
-
 from generator._internal.config.people import folders_without_permission
 from generator._internal.desk.accounts.rights import Action
 from generator._internal.desk.submission_service import (
@@ -20,6 +18,7 @@ from generator._internal.desk.submission_service import (
 )
 from generator._internal.desk.submissions.submission import EVERY_KIND, ONLY_TABLES, SubmissionKind
 from generator._internal.desk.web.app_context import AppContext
+from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.retention.clean_up import needs_original
 from generator._internal.desk.web.stores.original_store import Original
 from generator._internal.desk.web.stores.table_location import parse_table_path
@@ -29,6 +28,7 @@ from generator._internal.desk.web.views.receipt_views import ReceiptRow, new_rec
 from generator._internal.importer.staging.table_csv import parse_table_rows
 from generator._internal.importer.write.whole_lists import missing_rows, rows_by_name
 from generator._internal.messages import _
+from generator._internal.site.parts.roles import role_text
 
 
 def submission_slug(name: str) -> str:
@@ -73,7 +73,7 @@ def tell_of_included(context: AppContext, withdrawn: Submission) -> None:
     """Say on the next page that what was merged into a withdrawn submission waits again."""
     for earlier in context.office.included_in(withdrawn.name):
         text = _("{role}先交的内容原来并在这一份里，没有跟着收回，还在等审核。")
-        flash(text.format(role=earlier.role))
+        flash(text.format(role=role_text(earlier.role)))
 
 
 def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]:

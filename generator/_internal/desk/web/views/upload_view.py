@@ -25,7 +25,7 @@ from generator._internal.formats.cells.row_words import Role, answer_word
 from generator._internal.importer.import_results import ImportedTable
 from generator._internal.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
 from generator._internal.importer.staging.import_target import ImportState
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, join_texts, translate_term
 from generator._internal.model.frozen import frozen
 from generator._internal.model.period import Period
 from generator._internal.model.schemes import spelt_name
@@ -143,9 +143,16 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     if table.target.display_path in upload.given_up:
         state = _("已经交了，或不交了")
         kind = "same"
-    detail = "，".join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
-    title = " ".join(
-        (draft.village.name, draft.period.title, draft.item.scheme_named(draft.slug) or draft.item.title)
+    detail = (
+        _("，").join(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
+    )
+    title = join_texts(
+        " ",
+        (
+            draft.village.name,
+            draft.period.title,
+            translate_term(draft.item.scheme_named(draft.slug) or draft.item.title),
+        ),
     )
     proof = None if upload.document is not None else proof_of(table, upload)
     rows = len(draft.records)

@@ -1,0 +1,166 @@
+"""Each person reads the desk in their own language, and what is stored is the same for all."""
+
+from __future__ import annotations
+
+import re
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from threading import Barrier
+
+import pytest
+from jinja2 import Environment
+
+from generator._internal.config.settings import load_settings
+from generator._internal.config.translations import load_language
+from generator._internal.desk.web.background import start_warm_up
+from generator._internal.desk.web.submitting.stored_notes import translatable_note
+from generator._internal.desk.web.template_wording import add_wording
+from generator._internal.messages.translate import for_user, reader_reads, user_reads
+from generator._internal.model.finding import SetupError
+from generator._internal.model.period import Period
+from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
+from tests.support.sample import ROOT
+
+# The payment is large enough for a red flag.
+ROWS = (OPENING, "002,2026-10-09,V-1,Canal,村集体,银行,维修养护,,90000.00,522903.18,")
+
+
+def in_english(person: Person) -> Person:
+    person.get("/language/en")
+    return person
+
+
+def chinese_words(page: Page) -> set[str]:
+    """Return the Chinese of a page, but for the names of places and the link to that language."""
+    return set(re.findall("[一-鿿]+", page.text)) - {"示范县", "清溪镇", "青石村", "中文"}
+
+
+def configure(county: Path, line: str) -> None:
+    settings = county / "site_config/county.yaml"
+    settings.write_text(f"{settings.read_text('utf-8')}\n{line}\n", "utf-8")
+    git(county, "commit", "--all", "--message=Set the language")
+
+
+def test_the_county_gives_the_default_and_a_person_may_choose_before_signing_in(county, tmp_path):
+    configure(county, "language: en")
+    browser = Desk(county, tmp_path / "home").browser()
+    form = browser.get("/").onward
+
+    assert chinese_words(browser.get(form)) == set()
+    assert browser.get(f"/language/zh-Hans?next={form}").onward == form
+    assert "登录名" in browser.get(form).text
+    assert browser.get("/language/en?next=//other.invalid/").onward == "/"
+    assert browser.get("/language/fr").status == 404
+
+
+def test_a_language_without_a_translation_is_refused_in_the_settings(county):
+    configure(county, "language: english")
+
+    with pytest.raises(SetupError, match="language"):
+        load_settings(county)
+
+
+def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
+    clerk = desk.person("clerk")
+    supervisor = desk.person("supervisor")
+    for person in (clerk, supervisor):
+        person.get("/")
+        in_english(person)
+
+    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+    pages = [clerk.get("/"), supervisor.get(waiting(supervisor))]
+    supervisor.post(waiting(supervisor), {"act": "return", "ticked": "序号 002：请补上票据"})
+    pages.append(clerk.get("/"))
+    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+    pages.append(supervisor.get(waiting(supervisor)))
+    approval = supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
+    pages.append(supervisor.get("/done"))
+
+    assert approval.status == 302
+    assert [(page.status, chinese_words(page)) for page in pages] == [(200, set())] * 5
+
+
+def test_what_is_committed_does_not_depend_on_the_language(tmp_path):
+    histories = []
+    for code in ("zh-Hans", "en"):
+        county = one_village(tmp_path / code)
+        desk = Desk(county, tmp_path / f"home-{code}")
+        clerk = desk.person("clerk")
+        supervisor = desk.person("supervisor")
+        clerk.get(f"/language/{code}")
+        supervisor.get(f"/language/{code}")
+        start = git(county, "rev-parse", "HEAD").strip()
+        hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
+        address = waiting(supervisor)
+        reasons = re.findall(r'name="ticked" value="([^"]*)"', supervisor.get(f"{address}/return").html)
+        supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
+        log = git(county, "log", "--topo-order", "--patch", "-m", "--format=%an%n%B", f"{start}..")
+        # The reviewer's key is random, and with it the key's name and the hashes of commits.
+        histories.append((reasons, re.sub(r"-[0-9a-f]{4,7}(?=）|$)", "", log, flags=re.MULTILINE)))
+
+    assert "序号 002：请补上票据" in histories[0][0]
+    assert "已核对" in histories[0][1]
+    assert histories[1] == histories[0]
+
+
+def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
+    configure(county, "languages: [zh-Hans, en]")
+    desk = Desk(county, tmp_path / "home")
+    both_inside = Barrier(2, timeout=60)
+    is_paired = False
+
+    @desk.app.before_request
+    def meet() -> None:
+        if is_paired:
+            both_inside.wait()
+
+    chinese = desk.person("township", "qingxi", "first")
+    english = in_english(desk.person("township", "qingxi", "second"))
+    start_warm_up(desk.context).join()
+    sound = work_of(english.put_in("sound.csv", ledger(*ROWS)))
+    wrong = work_of(chinese.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09"))))
+    preview = sound.replace("/works/", "/preview/work/") + "/qingshi/finance/2026-10/"
+    expected = {
+        wrong: ("不是日期", "is not a date"),
+        preview: ("2026年10月", "October 2026"),
+        "/flags": ("没有附票据", "receipt"),
+    }
+    is_paired = True
+
+    # The language of the terminal that started the desk is nobody's at the desk.
+    with user_reads(load_language(county, "en")), ThreadPoolExecutor(2) as threads:
+        for address, phrases in expected.items():
+            pages = threads.map(Person.get, (chinese, english), (address, address))
+            found = [[phrase for phrase in phrases if phrase in page.text] for page in pages]
+            assert found == [[phrases[0]], [phrases[1]]], address
+
+
+def test_a_template_translates_messages_but_neither_typed_text_nor_the_values_of_fields():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string(
+        '{{ month }}|{{ month ~ "<" }}|{{ [month, typed] | join("+") }}|<input value="{{ month }}">'
+    )
+
+    with reader_reads(load_language(ROOT, "en")):
+        html = template.render(month=Period.parse("2026-03").title, typed="登录")
+
+    assert html == 'March 2026|March 2026&lt;|March 2026+登录|<input value="2026年3月">'
+
+
+@pytest.mark.parametrize(
+    ("note", "is_translated"),
+    [
+        ("改了原表的「支出」一栏：第 4 行、第 7 行", True),
+        ("原表写的是「秋收以后」，编制的人说这一期只有这一次", False),
+    ],
+)
+def test_a_stored_note_is_translated_whole_or_not_at_all(note, is_translated):
+    with reader_reads(load_language(ROOT, "en")):
+        lazy = translatable_note(note)
+        shown = for_user(lazy)
+
+    assert lazy == note
+    assert ("原表" not in shown) is is_translated
+    assert re.findall(r"\d", shown) == re.findall(r"\d", note)
