@@ -22,7 +22,9 @@ from generator._internal.messages.translate import (
     ngettext,
     reader_reads,
     translate_term,
+    user_language,
 )
+from generator._internal.model.period import month_name
 from generator._internal.site.parts.roles import role_text
 
 # HTML that ends inside the value of a form's field.
@@ -38,6 +40,7 @@ def add_wording(environment: Environment) -> None:
     environment.filters.update(
         term=desk_term,
         said=translate_term,
+        month_name=month_name,
         role=role_text,
         reason=translatable_reason,
         worded=_worded,
@@ -49,7 +52,9 @@ def add_wording(environment: Environment) -> None:
 
 
 def _gettext(message: str) -> str:
-    return for_user(_(message))
+    text = for_user(_(message))
+    # Templates put nothing between two sentences, because a Chinese full stop needs no space after it.
+    return f"{text} " if user_language() and text.endswith(".") else text
 
 
 def _ngettext(singular: str, _plural: str, count: int) -> str:

@@ -15,7 +15,7 @@ from generator._internal.desk.web.year_end.annual_tables import AnnualTables
 from generator._internal.messages import _
 from generator._internal.messages.translate import translated_as
 from generator._internal.model.frozen import frozen
-from generator._internal.model.period import Period
+from generator._internal.model.period import Period, month_name
 from generator._internal.records.find_files import LEDGER
 from generator._internal.site.parts.number_text import month_day
 
@@ -78,7 +78,7 @@ def _lines(villages: Sequence[tuple[str, Sequence[Entry]]], turn: Turn, month: P
 def _title(entry: Entry, month: Period) -> str:
     title = entry.title
     if _is_ledger_of(entry, month):
-        title = _("{month} 月的账").format(month=month.end.month)
+        title = _("{month} 月的账").format(month=month.end.month, month_name=month_name(month.end.month))
     elif entry.period and entry.period.end == month.end:
         # Only tables of other periods need to say which period is meant.
         title = translated_as(title.removeprefix(f"{entry.period.title} "), title)

@@ -18,6 +18,7 @@ from generator._internal.desk.web.stores.month_checks import BankState
 from generator._internal.desk.web.year_end.annual_tables import ANNUAL_TITLES, AnnualTables
 from generator._internal.messages.translate import _, ngettext
 from generator._internal.model.frozen import frozen
+from generator._internal.model.period import month_name
 
 
 class Step(NamedTuple):
@@ -53,7 +54,9 @@ def year_end_list(context: AppContext, board: MonthBoard) -> YearEndList:
     sources = village_months(context, [line.village for line in board.ledgers], board.month)
     rows = [_row(context, line, source, annual) for line, source in zip(board.ledgers, sources, strict=True)]
     by_turn = {turn: [row for row in rows if row.step.turn is turn] for turn in Turn}
-    december = _("{month} 月的账").format(month=board.month.end.month)
+    december = _("{month} 月的账").format(
+        month=board.month.end.month, month_name=month_name(board.month.end.month)
+    )
     return YearEndList(
         columns=[december, _("银行对账"), *(_(ANNUAL_TITLES[item.name]) for item in annual.items)],
         groups=[(group_title(context, turn), members) for turn, members in by_turn.items() if members],
