@@ -26,7 +26,7 @@ ROLES = ("clerk", "township", "supervisor", "auditor", "administrator")
 PREPARERS, READERS = ("clerk", "township"), ("clerk", "township", "supervisor", "auditor")
 # Who may use a route, by the first pattern that its method and address match. Not taken from the program.
 EXPECTED = (
-    (r"GET /static/|\w+ /sign-in|\w+ /invitation/", (*ROLES, "nobody")),
+    (r"GET /(static|language)/|\w+ /sign-in|\w+ /invitation/", (*ROLES, "nobody")),
     (r"\w+ /(reviewers|send|bundles|receive)", ()),
     (r"\w+ /packet", ("township",)),
     (r"\w+ /bank", ("township", "auditor")),
