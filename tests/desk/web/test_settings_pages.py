@@ -77,7 +77,7 @@ def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(adminis
     assert check_push(county, start, "main", "desk", is_desk=True) == []
     for page in PAGES:
         shown = administrator.get(f"/settings/{page}")
-        assert (shown.status, re.findall("[a-z_]{4,}", shown.text)) == (200, [])
+        assert (shown.status, re.findall("[a-z_]{4,}", shown.text.replace("English", ""))) == (200, [])
 
 
 def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county):

@@ -32,7 +32,7 @@ from generator._internal.desk.web.form_input import text_field, uploads_of
 from generator._internal.desk.web.reader_language import flash
 from generator._internal.formats.bank.statement_names import COLUMN_NAMES
 from generator._internal.importer.bank.take_statement import BroughtFile, take_statement
-from generator._internal.messages import N_, _
+from generator._internal.messages import N_, _, for_user
 from generator._internal.model.village import distinct_names
 from generator._internal.records.package_reader import PackageReader
 
@@ -100,7 +100,7 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         asked_from=f"{ASKED_FROM:,}",
         sheets=[sheet for sheet in sheets if sheet.month == month],
         is_stale=any(sheet.agrees != sheet.is_marked for sheet in sheets),
-        problem=str(refusal or "").rstrip("。"),
+        problem=for_user(str(refusal or "")).rstrip("。. "),
         overrides={override.value: _(text) for override, text in _VOUCHED.items() if override in asked},
         form=request.form,
         columns=refusal.columns if refusal else {},

@@ -20,7 +20,7 @@ from generator._internal.desk.web.reader_language import flash
 from generator._internal.desk.web.settings.settings_form import Entry, categories_of, read_entry
 from generator._internal.desk.web.settings.table_effects import find_effects, refuse_personal_data
 from generator._internal.git.repository import GitRefusedError
-from generator._internal.messages import _
+from generator._internal.messages import _, for_user
 from generator._internal.model.finding import SetupError
 
 settings = Blueprint("settings", __name__)
@@ -125,7 +125,7 @@ def _page(template: str, page: str, entries: Sequence[Entry], problem: str = "",
         template,
         page=page,
         entries=entries,
-        problem=problem.rstrip("。"),
+        problem=for_user(problem).rstrip("。. "),
         item_groups=config.item_groups(items),
         item_titles={item.name: item.title for item in items},
         categories=categories_of(config),
