@@ -18,7 +18,7 @@ from generator._internal.desk.web.template_wording import add_wording
 from generator._internal.messages.translate import for_user, reader_reads, user_reads
 from generator._internal.model.finding import SetupError
 from generator._internal.model.period import Period
-from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.accounts import ADDRESS, PASSWORD, Desk, Person
 from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
 from tests.support.sample import ROOT
 
@@ -48,7 +48,8 @@ def test_the_county_gives_the_default_and_a_person_may_choose_before_signing_in(
     form = browser.get("/").onward
 
     assert chinese_words(browser.get(form)) == set()
-    assert browser.get(f"/language/zh-Hans?next={form}").onward == form
+    chosen = browser.client.get(f"{ADDRESS}/language/zh-Hans", headers={"Referer": ADDRESS + form})
+    assert chosen.location == form
     assert "登录名" in browser.get(form).text
     assert browser.get("/language/en?next=//other.invalid/").onward == "/"
     assert browser.get("/language/fr").status == 404

@@ -46,7 +46,8 @@ def choose(code: str) -> Response:
     """Remember a language in this browser, and return to the page on which it was chosen."""
     if code not in _offered_codes():
         abort(404)
-    response = redirect(local_target(request.args.get("next", "")))
+    page = (request.referrer or "").removeprefix(request.host_url.removesuffix("/"))
+    response = redirect(local_target(request.args.get("next") or page))
     response.set_cookie(
         _COOKIE, code, max_age=_KEPT_FOR, secure=request.is_secure, httponly=True, samesite="Lax"
     )
@@ -83,5 +84,5 @@ def _template_globals() -> dict[str, object]:
         "page_language": language.code if language else "zh-CN",
         "other_languages": {code: _NAMES[code] for code in others},
         # The answer to a form cannot be opened again by its address.
-        "own_address": request.full_path.removesuffix("?") if request.method == "GET" else None,
+        "after_choice": None if request.method == "GET" else "/",
     }
