@@ -51,7 +51,7 @@ format: ## put the code in the form `make test` asks for
 	.venv/bin/ruff check --fix .
 	.venv/bin/ruff format .
 
-bench: ## measure builds, pushes and pipelines beside Hugo; OPTIONS="--only hugo,pipeline,server --runs 1"
+bench: ## count calls, and time a commit, builds, a pipeline and the first make; OPTIONS="--only hugo,pipeline,server --runs 1"
 	@sh scripts/setup.sh system
 	@sh scripts/setup.sh bench
 	$(python) -m tests.bench $(OPTIONS)

@@ -6,13 +6,16 @@ import argparse
 import json
 import shutil
 import sys
+import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
 from tests.bench import hugo, ours, report
 from tests.bench.bank import bank_figures
+from tests.bench.counts import all_counts
 from tests.bench.county import PAGES_PER_VILLAGE, ROWS_PER_VILLAGE, VILLAGES, write_county
 from tests.bench.diffing import diff_figures
+from tests.bench.first_steps import commit_figures, make_figures
 from tests.bench.frictionless_peer import run_frictionless
 from tests.bench.growth import dask_figures, years_figures
 from tests.bench.history import history_figures, log_figures
@@ -23,19 +26,20 @@ from tests.bench.publishing import pipeline_figures, server_figures, upkeep_figu
 from tests.bench.resaved import resaved_figures
 from tests.bench.roads import Pipeline, Server
 from tests.bench.starting import start_figures
+from tests.bench.tables import village_files
 from tests.bench.validating import validating_figures
 
+# The counts and the five times. "ours" is the fresh build and the changed row, and Hugo is their reference.
+USUAL_SIDES = ("counts", "commit", "ours", "hugo", "pipeline", "make")
 SIDES = (
-    "ours",
+    *USUAL_SIDES,
     "flags",
-    "hugo",
     "frictionless",
     "mkdocs",
     "diff",
     "history",
     "log",
     "validate",
-    "pipeline",
     "server",
     "upkeep",
     "start",
@@ -49,14 +53,22 @@ FAST_VILLAGES, FAST_MKDOCS_VILLAGES, MKDOCS_VILLAGES = 20, 3, 10
 
 
 def main() -> int:
-    """Run the benchmark from the command line; 1 when a side's run failed, 0 even when a target is missed."""
+    """Run the benchmark from the command line; return 1 if a side's run failed."""
     arguments = _arguments()
     folder = ROOT / "build" / "bench"
     output = folder / "output"
     villages = FAST_VILLAGES if arguments.fast else arguments.villages
     try:
-        county = write_county(folder / "county", villages)
+        county = write_county(folder / "county", villages, is_mixed=True)
         measured = _measured(county, output, arguments.only, runs=arguments.runs, fast=arguments.fast)
+        if "counts" in arguments.only:
+            measured |= all_counts()
+        # These counties must not be inside the checkout's repository.
+        with tempfile.TemporaryDirectory(prefix="cunwu-bench-") as outside:
+            if "commit" in arguments.only:
+                measured |= commit_figures(Path(outside))
+            if "make" in arguments.only:
+                measured |= make_figures(Path(outside), arguments.baseline)
     except RunFailed as failure:
         print(failure, file=sys.stderr)
         return 1
@@ -72,11 +84,15 @@ def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.bench", description=__doc__)
     parser.add_argument("--villages", type=int, default=VILLAGES, help="how many (default %(default)s)")
     parser.add_argument("--fast", action="store_true", help=f"{FAST_VILLAGES} villages")
-    parser.add_argument("--only", type=_sides, default=SIDES, help=f"which sides: {','.join(SIDES)}")
+    parser.add_argument("--only", type=_sides, default=USUAL_SIDES, help=f"which sides: {','.join(SIDES)}")
     parser.add_argument(
         "--runs", type=int, default=RUNS, help="turns of ours, flags and hugo (default %(default)s)"
     )
-    return parser.parse_args()
+    parser.add_argument("--baseline", metavar="COMMIT", help="also time the first make at this commit")
+    arguments = parser.parse_args()
+    if arguments.villages < 2:
+        parser.error("take at least 2 villages, one of each kind")
+    return arguments
 
 
 def _sides(text: str) -> tuple[str, ...]:
@@ -99,7 +115,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
         same = hugo.write_site(output / "hugo-same", county, is_same=True)
     for turn in range(1, runs + 1):
         if "frictionless" in only:
-            validated = run_frictionless(county, output / "frictionless.log")
+            validated = run_frictionless(_canonical(county), output / "frictionless.log")
             tell("frictionless", validated)
             _keep_best(figures, {"frictionless_s": validated.seconds})
         if "hugo" in only:
@@ -110,7 +126,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
         if "flags" in only:
             _keep_best(figures, _flags(county, output))
     if "resaved" in only:
-        figures |= resaved_figures(county, output / "resaved")
+        figures |= resaved_figures(_canonical(county), output / "resaved")
     if "diff" in only:
         figures |= diff_figures(output / "diff")
     if "validate" in only:
@@ -118,7 +134,7 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
     if "history" in only:
         figures |= history_figures(output / "history")
     if "log" in only:
-        figures |= log_figures(county, output / "log")
+        figures |= log_figures(_canonical(county), output / "log")
     if "pipeline" in only:
         figures |= pipeline_figures(Pipeline(county, output / "pipeline"))
     if "server" in only or "upkeep" in only:
@@ -136,6 +152,11 @@ def _measured(county: Path, output: Path, only: Sequence[str], *, runs: int, fas
     if "ours" in only and "row_s" not in figures:
         raise RunFailed("generator/ was edited in every turn: run the benchmark again")
     return figures
+
+
+def _canonical(county: Path) -> Path:
+    """Return a county of the same size that has only canonical ledgers, and no history."""
+    return write_county(county.with_name("canonical"), len(village_files(county)))
 
 
 def _keep_best(figures: dict[str, float], run: dict[str, float]) -> None:
@@ -156,13 +177,17 @@ def _ours(county: Path, old: Path) -> dict[str, float]:
     tell("cunwu build", full, f"{ours.check_output(county)} pages, {len(full.memory)} processes")
     row = ours.run_row(county, old)
     tell("cunwu build, one row", row)
+    ours.run_row_back(county, old)
+    readme_row = ours.run_row(county, old, village=-2)
+    tell("  README's ledgers", readme_row)
+    row_rss_mb = max(row.rss_mb, readme_row.rss_mb)
     figures = {
         "full_s": full.seconds,
-        "rss_mb": max(full.rss_mb, row.rss_mb),
+        "rss_mb": max(full.rss_mb, row_rss_mb),
         "output_mb": size_mb(county / "site"),
     }
     if ours.code_state() == code:
-        return figures | {"row_s": row.seconds}
+        return figures | {"row_s": row.seconds, "readme_row_s": readme_row.seconds, "row_rss_mb": row_rss_mb}
     print("generator/ was edited meanwhile, which rebuilds every site: row not counted", file=sys.stderr)
     return figures
 
@@ -184,9 +209,7 @@ def _clear(folder: Path) -> None:
 
 
 def _publish(figures: dict[str, float], runs: int) -> None:
-    print("", report.table(figures, runs), "", *report.verdicts(figures), sep="\n")
-    if figures["villages"] < VILLAGES:
-        print(f"(The targets are meant for {VILLAGES} villages: with fewer, starting up weighs more.)")
+    print("", report.table(figures, runs), sep="\n")
     rounded = {name: round(value, 4) for name, value in figures.items()}
     path = ROOT / "build" / "bench.json"
     path.write_text(json.dumps(rounded, indent=1) + "\n", encoding="utf-8")

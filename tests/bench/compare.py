@@ -125,7 +125,7 @@ def _compare(commit: str, villages: int, parts: Sequence[str], folder: Path) -> 
     run("tar", "-xf", folder / "source.tar", "-C", folder)
     sources = {folder / "old": folder / "source", folder / "new": ROOT}
     pythons = {side: _python_for(source, side / "venv") for side, source in sources.items()}
-    county = write_county(folder / "county", villages)
+    county = write_county(folder / "county", villages, is_mixed=True)
     write_set_up(county, folder / "source")  # an older program refuses newer schemas
     for part in parts:
         yield from PARTS[part](county, pythons)

@@ -10,7 +10,7 @@ import shutil
 import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from functools import partial
 from itertools import count as numbered
 from itertools import product
@@ -24,7 +24,7 @@ from generator._internal.model.village import Village
 from generator._internal.privacy.redact.expire_lists import commit_to_lists
 from generator._internal.records.find_files import County, walk_county
 from generator._internal.system.parallel_map import parallel_map
-from tests.bench import documents, ledgers, lists
+from tests.bench import documents, ledgers, lists, postings
 from tests.bench.documents import quoted
 from tests.bench.names import ROOT, BenchVillage, names_file, plan_villages
 
@@ -35,34 +35,44 @@ ROWS_PER_VILLAGE = len(ledgers.MONTHS) * ledgers.ROWS + len(lists.QUARTERS) * le
 ITEMS = ("finance", "subsidy", "election", "village_rules", "notice", "publications")
 SEED = 20261020
 STAMP = ".bench-county.json"
-SOURCES = ("county.py", "documents.py", "ledgers.py", "lists.py", "names.py")
+SOURCES = ("county.py", "documents.py", "ledgers.py", "lists.py", "names.py", "postings.py")
 SETTINGS = {"demo": "true", "as_of": "2026-10-20", "content": "content", "private_content": "content_private"}
 COMMITTER = {"NAME": "bench", "EMAIL": "bench@example.invalid", "DATE": "2026-10-19T12:00:00+08:00"}
 
 
-def write_county(folder: Path, villages: int = VILLAGES) -> Path:
-    """Write the county into ``folder``, or leave it as it is when it was made from the same parameters."""
-    stamp = json.dumps(_parameters(villages), indent=1)
+def write_county(
+    folder: Path, villages: int = VILLAGES, *, is_mixed: bool = False, has_listed_names: bool = True
+) -> Path:
+    """Write the county into ``folder``, or leave it as it is when it was made from the same parameters.
+
+    In a mixed county, every other village has the README's ledgers, a correction and a history. The last
+    village is never one of those. Without ``has_listed_names``, the names are the same on every machine.
+    """
+    listed = names_file() if has_listed_names else None
+    stamp = json.dumps(_parameters(villages, listed) | {"is_mixed": is_mixed}, indent=1)
     marker = folder / STAMP
     if marker.is_file() and marker.read_text(encoding="utf-8") == stamp:
         _git(folder / "content", "checkout", "-q", "--", ".")  # undo the row of a run that was broken off
     else:
         _empty(folder)
         marker.write_text("{}", encoding="utf-8")
-        _write_content(folder, villages)
+        planned = plan_villages(villages, listed)
+        _write_content(folder, planned)
+        if is_mixed:
+            for village in planned[-2::-2]:
+                _write_as_in_readme(folder / "content" / village.folder)
         write_set_up(folder)
         _seal(folder)
         # `cunwu init` makes a repository of the private root too.
-        _commit(folder / "content")
+        commit_history(folder / "content")
         _commit(folder / "content_private")
         marker.write_text(stamp, encoding="utf-8")
     write_set_up(folder)
     return folder
 
 
-def _parameters(villages: int) -> dict[str, str | int]:
+def _parameters(villages: int, listed: Path | None) -> dict[str, str | int]:
     sources = [Path(__file__).with_name(name) for name in SOURCES]
-    listed = names_file()
     digest = hashlib.sha256()
     for path in [*sources, listed] if listed else sources:
         digest.update(path.read_bytes())
@@ -96,8 +106,7 @@ def write_set_up(folder: Path, source: Path = ROOT) -> None:
     path.write_text(text, encoding="utf-8")
 
 
-def _write_content(folder: Path, count: int) -> None:
-    villages = plan_villages(count, names_file())
+def _write_content(folder: Path, villages: Sequence[BenchVillage]) -> None:
     for village in villages:
         township = folder / "content" / village.township / "township.yaml"
         if not township.exists():
@@ -123,6 +132,12 @@ def _write_public(folder: Path, village: BenchVillage, chance: Random) -> None:
         _write(folder / "village_rules" / f"{year}.yaml", documents.village_rules(village, year, chance))
     for day in documents.NOTICES:
         _write(folder / "notice" / f"{day}.yaml", documents.notice(village, day, chance))
+
+
+def _write_as_in_readme(folder: Path) -> None:
+    for month, text in ledgers.readme_ledgers(ledgers.MONTHS, Random(f"{SEED}-{folder.name}")):
+        _write(folder / "finance" / f"{month}.csv", text)
+    _write(folder / "publications.csv", _publications() + postings.correction("2026-03"))
 
 
 def _write_private(folder: Path, chance: Random) -> None:
@@ -217,6 +232,18 @@ def refresh_index(folder: Path) -> None:
     _git(folder, "update-index", "-q", "--refresh")
 
 
+def commit_history(folder: Path) -> None:
+    """Make ``folder`` a repository, with a commit for each posting of a village that has a correction."""
+    changes = postings.rewind(folder)
+    _commit(folder)
+    if changes:
+        day = datetime.fromisoformat(COMMITTER["DATE"])
+        committer = f"{COMMITTER['NAME']} <{COMMITTER['EMAIL']}> {day.timestamp():.0f} {day:%z}"
+        _git(folder, "fast-import", "--quiet", stream=postings.import_stream(folder, changes, committer))
+        _git(folder, "reset", "-q", "--hard")
+        _git(folder, "repack", "-adq")
+
+
 def _commit(folder: Path) -> None:
     _git(folder, "init", "-q", "-b", "main")
     _git(folder, "config", "gc.auto", "0")
@@ -225,14 +252,14 @@ def _commit(folder: Path) -> None:
     _git(folder, "repack", "-adq")
 
 
-def _git(folder: Path, *arguments: str) -> None:
+def _git(folder: Path, *arguments: str, stream: bytes = b"") -> None:
     """Run git on the county's own repository, whatever repository the caller's environment names."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith("GIT_")}
     environment |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
     for role in ("AUTHOR", "COMMITTER"):
         environment |= {f"GIT_{role}_{what}": value for what, value in COMMITTER.items()}
     own = (f"--git-dir={folder / '.git'}", f"--work-tree={folder}")
-    subprocess.run(("git", *own, *arguments), env=environment, check=True)
+    subprocess.run(("git", *own, *arguments), input=stream, env=environment, check=True)
 
 
 def main() -> None:

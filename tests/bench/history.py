@@ -124,5 +124,5 @@ def _corrected(content: bytes, turn: int) -> bytes:
 
 def _require_told(county: Path) -> None:
     page = min((county / "site").rglob("corrections/index.html")).read_text(encoding="utf-8")
-    if f"共 {COMMITS} 次" not in page:
+    if f"共{COMMITS}次" not in page:
         raise RunFailed(f"the corrections of a village are not the {COMMITS} that were committed")

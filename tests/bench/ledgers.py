@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from random import Random
 
 MONTHS = (*(f"2025-{month:02d}" for month in (10, 11, 12)), *(f"2026-{month:02d}" for month in range(1, 10)))
 ROWS = 60
 HEADER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注"
+README_HEADER = "date,description,income,expense"
 ACCOUNTS = ("银行", "现金")
 INCOME = (
     ("发包收入", "收{group}鱼塘承包费"),
@@ -34,6 +35,31 @@ GROUPS = ("一组", "二组", "三组", "四组", "五组", "六组")
 def yuan(cents: int) -> str:
     """Return an amount of 分 as 元 with two decimals."""
     return f"{cents // 100}.{cents % 100:02d}"
+
+
+def readme_ledgers(months: Iterable[str], chance: Random, count: int = ROWS) -> Iterator[tuple[str, str]]:
+    """Yield each month with a ledger like the README's: four columns, and two balances among its rows."""
+    balance = chance.randrange(20_000_000, 80_000_000)
+    for month in months:
+        lines = [README_HEADER, f"{month}-01,Opening balance,{yuan(balance)},"]
+        for day in sorted(chance.choices(range(1, 29), k=count - 2)):
+            amount = chance.randrange(1_000, 900_000)
+            is_income = chance.random() < 0.5 or amount > balance
+            _kind, summary = chance.choice(INCOME if is_income else EXPENSE)
+            cells = f"{yuan(amount)}," if is_income else f",{yuan(amount)}"
+            lines.append(f"{month}-{day:02d},{summary.format(group=chance.choice(GROUPS))},{cells}")
+            balance += amount if is_income else -amount
+        lines.append(f"{month}-28,Closing balance,{yuan(balance)},")
+        yield month, "\n".join((*lines, ""))
+
+
+def with_marked_row(text: str, mark: str) -> str:
+    """Return a ledger whose middle row's description ends in the bracketed ``mark``, and no earlier one."""
+    rows = [line.split(",") for line in text.split("\n")]
+    column = rows[0].index("description" if text.startswith(README_HEADER) else "摘要")
+    cells = rows[len(rows) // 2]
+    cells[column] = cells[column].partition("（")[0] + mark
+    return "\n".join(map(",".join, rows))
 
 
 @dataclass(slots=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
+from tests.bench.ledgers import with_marked_row
 from tests.bench.measure import Run, RunFailed, run_measured
 from tests.bench.names import ROOT
 from tests.bench.tables import Source, require_columns, sources_of, village_files
@@ -13,7 +14,6 @@ PROGRAM = Path(sys.executable).with_name("cunwu")
 WORKERS = "2"
 WRITTEN = ("site", "site-audit", "build")
 CHANGED = "finance/2026-05.csv"
-SUMMARY = 3  # the column 摘要
 NOTE = "（更正演示）"
 COLUMNS = {"finance": ("摘要", "结余"), "subsidy": ("组", "金额")}  # persons are shown by surname only
 
@@ -27,14 +27,16 @@ def run_full(county: Path, old: Path) -> Run:
     return _build(county, old / "full.log")
 
 
-def run_row(county: Path, old: Path) -> Run:
+def run_row(county: Path, old: Path, village: int = -1) -> Run:
     """Build again after one row's 摘要 was changed and not committed; the row is put back afterwards."""
-    path = village_files(county)[-1].parent / CHANGED
+    path = village_files(county)[village].parent / CHANGED
     before = path.read_bytes()
-    path.write_text(_with_changed_row(before.decode()), encoding="utf-8", newline="")
+    path.write_text(with_marked_row(before.decode(), NOTE), encoding="utf-8", newline="")
     try:
         run = _build(county, old / "row.log")
-        _require_shown(county, Source(path.parent.parent.name, "finance", path))
+        page = county / "site" / path.parent.parent.name / CHANGED.removesuffix(".csv") / "index.html"
+        if NOTE not in page.read_text(encoding="utf-8"):
+            raise RunFailed(f"{page} does not show the changed row")
     finally:
         path.write_bytes(before)
     return run
@@ -71,15 +73,6 @@ def check_output(county: Path) -> int:
 
 def _build(county: Path, log: Path) -> Run:
     return run_measured((PROGRAM, "build", "--root", county, "--workers", WORKERS), log)
-
-
-def _with_changed_row(text: str) -> str:
-    lines = text.split("\n")
-    middle = len(lines) // 2
-    cells = lines[middle].split(",")
-    cells[SUMMARY] += NOTE
-    lines[middle] = ",".join(cells)
-    return "\n".join(lines)
 
 
 def _require_shown(county: Path, source: Source) -> None:

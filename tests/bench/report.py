@@ -1,4 +1,4 @@
-"""The report: the figures of one run as an aligned table, and whether each target is met."""
+"""The report: the figures of one run as an aligned table, with any targets of the city or the desk."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class Topic:
     """What one benchmark reports: a note for each figure, and the targets."""
 
     notes: Mapping[str, str]
-    targets: Sequence[Target]
+    targets: Sequence[Target] = ()
 
     def table(self, figures: Figures, **values: int) -> str:
         """Return one line for each figure: name, value, and its note with ``values`` filled in."""
@@ -53,43 +53,6 @@ class Topic:
                 yield target.verdict(figures)
 
 
-TARGETS = (
-    Target("full_vs_hugo_same", 1.3),
-    Target("row_vs_hugo", 0.06),
-    Target("pipeline_record_vs_hugo_same", 0.8),
-    Target("pipeline_row_vs_hugo_same", 0.6),
-    Target("push_record_vs_hugo", 0.15),
-    Target("push_row_vs_hugo", 0.15),
-    Target("push_record_git", 50),
-    Target("push_row_git", 50),
-    Target("first_push_vs_full", 2),
-    Target("ten_years_vs_one", 2),
-    Target("village_vs_mkdocs", 1 / 15),
-    Target("cold_check_share", 0.4),
-    Target("resaved_vs_check", 2),
-    Target("flags_vs_check", 1),
-    Target("flags_rss_mb", 150),
-    Target("rss_mb", 100),
-    Target("hugo_pages_per_s", 1300, is_least=True),
-    Target("bank_s", 2),
-    Target("bank_equal_s", 2),
-    Target("bank_rss_mb", 150),
-    Target("diff_s", 0.5),
-    Target("diff_rss_mb", 200),
-    Target("diff_vs_csv_diff", 0.2),
-    Target("diff_vs_daff", 0.2),
-    Target("history_share", 0.3),
-    Target("history_row_share", 0.1),
-    Target("log_vs_row", 1),
-    Target("log_rss_mb", 100),
-    Target("validate_rows_per_s", 250_000, is_least=True),
-    Target("validate_vs_frictionless", 15, is_least=True),
-    Target("rollback_s", 0.5),
-    Target("help_s", 0.1),
-    Target("check_file_s", 0.3),
-    Target("import_file_s", 0.3),
-    Target("build_village_s", 0.3),
-)
 STEPS = {
     "first_pipeline": "cunwu deploy in a pipeline without a cache",
     "pipeline_record": "the same with the last run's cache, for a new month's ledger",
@@ -105,11 +68,13 @@ STEP_UNITS = {
     "rss_mb": "  largest process",
 }
 RATIOS = {
+    "make_vs_baseline": ("make_s", "baseline_make_s"),
     "full_vs_hugo": ("full_s", "hugo_s"),
     "full_vs_hugo_same": ("full_s", "hugo_same_s"),
     "full_vs_frictionless_hugo": ("full_s", "frictionless_hugo_s"),
     "pipeline_row_vs_frictionless_hugo": ("pipeline_row_s", "frictionless_hugo_s"),
     "row_vs_hugo": ("row_s", "hugo_s"),
+    "readme_row_vs_hugo": ("readme_row_s", "hugo_s"),
     "pipeline_record_vs_hugo_same": ("pipeline_record_s", "hugo_same_s"),
     "pipeline_row_vs_hugo_same": ("pipeline_row_s", "hugo_same_s"),
     "push_record_vs_hugo": ("push_record_s", "hugo_s"),
@@ -121,8 +86,18 @@ RATIOS = {
 NOTES = {
     "villages": "villages in the bench county",
     "pages": "pages of records and village home pages, the same for every side",
+    "canonical_village_calls": "function calls to build a village with canonical ledgers",
+    "readme_village_calls": "the same with the README's ledgers and a history",
+    "commit_modules": "modules that an English commit loads, apart from the standard library",
+    "commit_python_processes": "  Python processes",
+    "commit_git_processes": "  git processes",
+    "commit_s": "git commit of one ledger in an English county, with its hooks; best of three",
+    "make_s": "the first make in a fresh clone of HEAD, downloads included",
+    "baseline_make_s": "the same at the commit that --baseline names",
     "full_s": "cunwu build, fresh, 2 workers; best of {runs}",
     "row_s": "cunwu build after one changed row; best of {runs}",
+    "readme_row_s": "the same in a village with the README's ledgers and a history",
+    "row_rss_mb": "largest resident memory of any one process of those two builds",
     "village_vs_mkdocs": "full_s per village ÷ mkdocs_village_s",
     "rows_per_s": "rows of tables ÷ seconds of cunwu check; best of {runs}",
     "cold_check_share": "seconds of cunwu check, start-up included ÷ full_s",
@@ -181,7 +156,7 @@ NOTES = {
     "import_file_s": "cunwu import of one ledger; best of three",
     "build_village_s": "cunwu build after one changed row, in a county of one village; best of two",
 }
-TOPIC = Topic(NOTES, TARGETS)
+TOPIC = Topic(NOTES)
 
 
 def with_ratios(measured: Figures, rows: int) -> dict[str, float]:
@@ -212,8 +187,3 @@ def with_ratios(measured: Figures, rows: int) -> dict[str, float]:
 def table(figures: Figures, runs: int) -> str:
     """Return one line for each figure: name, value, note."""
     return TOPIC.table(figures, runs=runs)
-
-
-def verdicts(figures: Figures) -> Iterator[str]:
-    """Yield a line for each target whose figure was measured."""
-    return TOPIC.verdicts(figures)

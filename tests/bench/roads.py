@@ -16,10 +16,10 @@ from abc import ABC, abstractmethod
 from pathlib import Path
 
 from generator._internal.system.file_stats import RACY_NS
-from tests.bench.county import refresh_index
-from tests.bench.ledgers import MONTHS
+from tests.bench.county import commit_history, refresh_index
+from tests.bench.ledgers import MONTHS, with_marked_row
 from tests.bench.measure import RunFailed
-from tests.bench.ours import CHANGED, SUMMARY, WRITTEN
+from tests.bench.ours import CHANGED, WRITTEN
 from tests.bench.tables import village_files
 
 CACHED = ("site", "build/state")
@@ -100,7 +100,7 @@ class Road(ABC):
             (self.clone / village / _NEWEST).unlink()
             _replace_line(self.clone / village / _REGISTER, f"财务收支,{MONTHS[-1]},", "")
         (self.clone / ".gitignore").write_text(_IGNORED, encoding="utf-8")
-        _make_repository(self.clone)
+        commit_history(self.clone)
 
     def _commit_ledgers(self, villages: list[Path], name: str) -> None:
         run("git", "-C", self.clone, "pull", "--ff-only", self.origin, "main")
@@ -141,7 +141,7 @@ class Pipeline(Road):
     def _install(self) -> None:
         lists = self.folder / _LISTS
         shutil.copytree(self.county / "content_private", lists, ignore=shutil.ignore_patterns(".git"))
-        _make_repository(lists.parent)
+        commit_history(lists.parent)
         run("git", "init", "--bare", "--initial-branch=main", self.origin)
 
     def prepare(self) -> list[str]:
@@ -184,13 +184,6 @@ def isolated(*words: str | Path) -> list[str]:
     return ["env", *unset, *_GIT_SETTINGS, *map(str, words)]
 
 
-def _make_repository(folder: Path) -> None:
-    run("git", "init", "--initial-branch=main", folder)
-    run("git", "-C", folder, "config", "gc.auto", "0")
-    _commit(folder)
-    run("git", "-C", folder, "repack", "-ad")
-
-
 def _commit(folder: Path) -> None:
     run("git", "-C", folder, "add", "--all")
     run("git", "-C", folder, "commit", "--message", "bench county")
@@ -202,7 +195,4 @@ def _replace_line(path: Path, start: str, line: str) -> None:
 
 
 def _mark_row(path: Path, mark: str) -> None:
-    rows = [line.split(",") for line in path.read_text(encoding="utf-8").split("\n")]
-    cells = rows[len(rows) // 2]
-    cells[SUMMARY] = cells[SUMMARY].partition("（推送")[0] + mark
-    path.write_text("\n".join(map(",".join, rows)), encoding="utf-8", newline="")
+    path.write_bytes(with_marked_row(path.read_text(encoding="utf-8"), mark).encode())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import subprocess
 from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
@@ -13,6 +14,7 @@ import pytest
 from tests.bench.county import ROWS_PER_VILLAGE, write_county
 from tests.bench.ledgers import ACCOUNTS, MONTHS, Books
 from tests.bench.names import plan_villages
+from tests.bench.tables import village_files
 
 
 @pytest.fixture(scope="module")
@@ -75,6 +77,15 @@ def test_a_county_of_the_same_parameters_is_only_put_right(county: Path) -> None
 
     assert kept.stat().st_mtime_ns == written
     assert changed.read_bytes() == text
+
+
+def test_every_other_village_of_a_mixed_county_has_a_commit_for_each_posting(tmp_path: Path) -> None:
+    county = write_county(tmp_path, villages=2, is_mixed=True)
+
+    count = ("git", "rev-list", "--count", "HEAD", "--", "publications.csv")
+    commits = [int(subprocess.check_output(count, cwd=file.parent)) for file in village_files(county)]
+
+    assert commits == [1 + 40, 1]
 
 
 def test_a_folder_that_is_no_bench_county_is_not_emptied(tmp_path: Path) -> None:

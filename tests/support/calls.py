@@ -3,11 +3,27 @@
 from __future__ import annotations
 
 import cProfile
+import sysconfig
 from collections.abc import Callable
+
+_STANDARD = (sysconfig.get_path("stdlib"), "<frozen ")
+
+
+def is_standard_library(file: str) -> bool:
+    """Return whether the code from ``file`` is part of Python itself."""
+    return file.startswith(_STANDARD) and "site-packages" not in file
 
 
 def calls_of(work: Callable[[], object]) -> int:
-    """Run ``work``, and return how many times a Python function was called or a generator resumed."""
+    """Run ``work``, and return how many times a Python function was called or a generator resumed.
+
+    The standard library is left out, because its calls vary with the depth of paths, with cached bytecode,
+    and with the timing of other processes.
+    """
     with cProfile.Profile(builtins=False) as profile:
         work()
-    return sum(entry.callcount for entry in profile.getstats())
+    return sum(
+        entry.callcount
+        for entry in profile.getstats()
+        if not isinstance(entry.code, str) and not is_standard_library(entry.code.co_filename)
+    )
